@@ -23,8 +23,7 @@ pub struct FencingGate {
 #[non_exhaustive]
 pub enum Refused {
     /// The token has a different cluster id.
-    #[doc(alias = "ClusterId")]
-    Genesis {
+    OtherCluster {
         /// The gate's cluster id.
         gate: u64,
         /// The token's cluster id.
@@ -86,7 +85,7 @@ impl FencingGate {
     /// [`Refused`] says why the token would not be admitted.
     pub fn check(&self, cluster_id: u64, lease: &str, token: Token) -> Result<(), Refused> {
         if cluster_id != self.cluster_id {
-            return Err(Refused::Genesis { gate: self.cluster_id, given: cluster_id });
+            return Err(Refused::OtherCluster { gate: self.cluster_id, given: cluster_id });
         }
         if lease != self.lease.as_str() {
             return Err(Refused::Lease { gate: self.lease });
@@ -123,7 +122,7 @@ impl fmt::Debug for Refused {
 impl fmt::Display for Refused {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
-            Self::Genesis { gate, given } => write!(
+            Self::OtherCluster { gate, given } => write!(
                 f,
                 "the token has cluster id {given:016x}, but this gate is for {gate:016x}: one of \
                  the two belongs to another cluster, or to one that was bootstrapped again"

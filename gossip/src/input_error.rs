@@ -19,12 +19,11 @@ pub enum IdError {
     #[error("a name must not hold control characters")]
     Control,
     /// The text is not a cluster id.
-    #[doc(alias = "ClusterId")]
     #[error(
         "a cluster id is 16 hexadecimal digits, as `cluster_id` returns it (`genesis` in a view), \
          not \"{text}\""
     )]
-    History {
+    ClusterIdItem {
         /// The text that was given.
         text: String,
     },

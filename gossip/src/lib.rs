@@ -154,7 +154,7 @@
 //!
 //! - `tokio` (default) provides [`Node`] and the task that runs it. Without this feature, the crate
 //!   has only the state machines in [`core`] and [`pool`].
-//! - `seal` (included in `tokio`) provides authenticated encryption of datagrams ([`crypto`]),
+//! - `crypto` (included in `tokio`) provides authenticated encryption of datagrams ([`crypto`]),
 //!   which you can also use with other runtimes.
 //! - `stream` adds [`Events::stream`], [`Watch::stream`] and [`pool::Changes::stream`], for use
 //!   with the combinators of `futures`.
@@ -184,7 +184,7 @@ pub mod clock;
 mod codec;
 mod config;
 pub mod core;
-#[cfg(feature = "seal")]
+#[cfg(feature = "crypto")]
 pub mod crypto;
 #[cfg(feature = "tokio")]
 mod driver;

@@ -215,7 +215,7 @@ impl ClientLeases {
         &self,
         node: &Node,
     ) -> Result<Option<(Handover, Vec<Holder>)>, Stopped> {
-        let Some(length) = node.view().await?.map(|view| view.vouch_for.get()) else {
+        let Some(length) = node.view().await?.map(|view| view.lease_length.get()) else {
             return Ok(None);
         };
         // A last renewal gives each holder all the time that the voters have promised.

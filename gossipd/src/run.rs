@@ -178,7 +178,9 @@ async fn end(agent: &Agent, request: Request, handover_path: &Path) -> Result<St
     agent.leave();
     agent.client_leases().end().await;
     Ok(match node.leave().await {
-        Ok(leave) => StopReason::Left { acknowledged: leave.acknowledged, told: leave.told },
+        Ok(leave) => {
+            StopReason::Left { acknowledged: leave.acknowledged, notified: leave.notified }
+        }
         Err(Stopped(reason)) => reason,
     })
 }

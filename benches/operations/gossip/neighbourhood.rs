@@ -130,7 +130,7 @@ pub(crate) fn heartbeat((seq, acked): (u64, u64), sent: Duration) -> Heartbeat {
         interval: HeartbeatInterval::clamped(INTERVAL),
         ack: Some(Ack { seq: Count::clamped(acked), held: 20_000 }),
         ack_lag: 1,
-        standing: QuorumStatus::Unvoted,
+        quorum_status: QuorumStatus::Unvoted,
         epoch: None,
         returning: false,
         voucher: None,

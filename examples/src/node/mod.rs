@@ -355,7 +355,7 @@ impl Session {
     async fn levels(&self) -> Result<BTreeMap<NodeId, f64>, Stopped> {
         let mut levels = self.node.suspicion_levels().await?;
         if let Some(view) = self.node.view().await? {
-            for id in view.gone.keys() {
+            for id in view.tombstones.keys() {
                 levels.extend(self.node.suspicion_level(id).await?.map(|it| (id.clone(), it)));
             }
         }

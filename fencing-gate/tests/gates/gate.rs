@@ -8,7 +8,10 @@ fn tokens_of_other_clusters_and_leases_are_rejected_without_effect() {
     let mut gate = FencingGate::new(1, "db").expect("a name");
     gate.admit(1, "db", Token::new(5)).expect("the first");
     let before = gate.clone();
-    assert_eq!(gate.admit(2, "db", Token::new(9)), Err(Refused::Genesis { gate: 1, given: 2 }));
+    assert_eq!(
+        gate.admit(2, "db", Token::new(9)),
+        Err(Refused::OtherCluster { gate: 1, given: 2 })
+    );
     let db = LeaseName::new("db").expect("a name");
     for name in ["d", "db2", "", "DB", "db\0"] {
         assert_eq!(gate.admit(1, name, Token::new(9)), Err(Refused::Lease { gate: db }));

@@ -24,7 +24,8 @@ const CHECKS_PER_STALL: u32 = 4;
 
 pub(super) enum End {
     Drained,
-    /// The oldest participant has another shard count, or this node has an older lease in the group.
+    /// The oldest participant has another shard count, or this node has an older lease in the
+    /// group.
     Conflict,
     /// The handler fails for most of the shards.
     Failing,
@@ -155,7 +156,7 @@ impl<'a, H: Handler> Term<'a, H> {
         // By then a sound participant has handed over, and any other has lost its lease. So the
         // fault is that this node does not get their records.
         let Deadlines { prepare, stop, stall } = self.context.deadlines;
-        let patience = prepare + stop + 2 * stall + 2 * view.vouch_for.get();
+        let patience = prepare + stop + 2 * stall + 2 * view.lease_length.get();
         if self.assignment.blocked_since().is_some_and(|since| now >= since + patience) {
             return Ok(Some(End::GaveUp("the records of other participants do not arrive")));
         }

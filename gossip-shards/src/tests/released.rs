@@ -128,8 +128,7 @@ fn hints_keep_their_keys_and_are_read_and_written_alike() {
     for (FrozenHint { joining_key, count_key, cluster_id, epoch, bytes }, today) in hints {
         assert_eq!((today.joining_key(), today.count_key()), (joining_key, count_key));
         let length = LeaseLength::clamped(SECOND);
-        let view =
-            View { epoch, ..View::genesis(ClusterId(cluster_id), Voters::default(), length) };
+        let view = View { epoch, ..View::first(ClusterId(cluster_id), Voters::default(), length) };
         assert!(hint::encode(&view, today.count()).starts_with(&bytes));
         assert_eq!(hint::decode(&bytes), Some([cluster_id, epoch.get(), today.count() as u64]));
     }

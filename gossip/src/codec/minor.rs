@@ -26,8 +26,7 @@ impl Minor {
     /// The cluster version ([`View::cluster_version`](crate::voters::View::cluster_version)) that
     /// this release moves to once all voters support it. It is at most [`OURS`](Self::OURS), and
     /// lower if views need nothing newer.
-    #[doc(alias = "CLUSTER_VERSION")]
-    pub const LEVEL: Self = Self::LARGE_DELTAS;
+    pub const CLUSTER_VERSION: Self = Self::LARGE_DELTAS;
     /// A minor version has the lower half of the version byte.
     const MAX: u8 = 0x0f;
 

@@ -108,7 +108,6 @@ impl ConfigBuilder {
     /// in the old cluster does not exclude the holder of the same lease in the new one. So stop all
     /// nodes, and start all with this setting *(same on all)*. Once the new cluster has a view, the
     /// setting has no effect and can be removed.
-    #[doc(alias = "discard_cluster")]
     pub fn abandon_history(mut self, cluster_id: ClusterId) -> Self {
         self.abandon_history = Some(cluster_id);
         self

@@ -55,8 +55,8 @@ impl Cluster {
 impl Config {
     pub(crate) fn quorum_settings(&self) -> Settings {
         Settings {
-            founders: self.voters.clone(),
-            vouch_for: LeaseLength::clamped(self.lease),
+            initial_voters: self.voters.clone(),
+            lease_length: LeaseLength::clamped(self.lease),
             rho: self.clock_drift_max,
             margin: self.lease_margin,
             interval: self.interval,

@@ -107,7 +107,7 @@ pub(crate) mod clock_estimation;
 pub(crate) mod clocks;
 pub(crate) mod consensus;
 pub(crate) mod context;
-#[cfg(feature = "seal")]
+#[cfg(feature = "crypto")]
 pub(crate) mod crypto;
 pub(crate) mod events;
 pub(crate) mod failure_detection;
@@ -128,7 +128,7 @@ pub(crate) mod voting;
 /// engine that agrees on opaque values, such as a key-value store with transactions.
 #[doc(hidden)]
 pub mod register {
-    pub use super::consensus::paxos::{Ballot, Ballots, Paxos, RegisterMessage, Round};
+    pub use super::consensus::paxos::{Acceptor, Ballot, Paxos, RegisterMessage, Round};
     pub use super::quorum::{Register, RegisterContext};
 }
 

@@ -90,7 +90,7 @@ impl EndWaits {
 impl Wait {
     fn poll(&mut self, core: &Core, now: Duration) -> Option<Ending> {
         let Request { member, incarnation, .. } = &self.request;
-        let tombstone = core.quorum().view().and_then(|view| view.gone.get(member));
+        let tombstone = core.quorum().view().and_then(|view| view.tombstones.get(member));
         if let Some(gone) = tombstone.filter(|gone| gone.incarnation == *incarnation) {
             return Some(match gone.cause {
                 Cause::Dead => Ending::Dead { epoch: gone.epoch },

@@ -331,8 +331,7 @@ pub enum StorageError {
             node without `abandon_founding`; to \
          replace voters, use `change_voters`", path.display()
     )]
-    #[doc(alias = "Bootstrapped")]
-    Founded {
+    Bootstrapped {
         /// The path of the file.
         path: PathBuf,
     },
@@ -399,13 +398,14 @@ impl Stopped {
 #[non_exhaustive]
 pub enum StopReason {
     /// The node left the cluster gracefully.
-    #[error("it left the cluster; {acknowledged} of the {told} nodes it told have acknowledged")]
+    #[error(
+        "it left the cluster; {acknowledged} of the {notified} nodes it told have acknowledged"
+    )]
     Left {
         /// How many neighbours acknowledged the leave.
         acknowledged: usize,
         /// How many neighbours were notified.
-        #[doc(alias = "notified")]
-        told: usize,
+        notified: usize,
     },
     /// The node was shut down without leaving, or its last handle was dropped.
     #[error("it was shut down")]

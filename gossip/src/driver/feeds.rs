@@ -157,7 +157,7 @@ impl Feeds {
             && views
                 .borrow()
                 .as_ref()
-                .is_none_or(|it| it.genesis != view.genesis || it.epoch < view.epoch)
+                .is_none_or(|it| it.cluster_id != view.cluster_id || it.epoch < view.epoch)
         {
             views.send_replace(Some(view.clone()));
         }
@@ -190,9 +190,9 @@ impl Feeds {
         let Some(view) = core.quorum().view() else { return false };
         let older = self
             .view
-            .is_some_and(|(cluster_id, epoch)| cluster_id == view.genesis && view.epoch < epoch);
+            .is_some_and(|(cluster_id, epoch)| cluster_id == view.cluster_id && view.epoch < epoch);
         if !older {
-            self.view = Some((view.genesis, view.epoch));
+            self.view = Some((view.cluster_id, view.epoch));
         }
         !older
     }

@@ -36,7 +36,9 @@ impl JoinLog {
                 "check the seeds and the data directories of both nodes"
             }
             // The node rejoins with a higher incarnation by itself.
-            Refusal::Incarnation { .. } | Refusal::Rewound { .. } | Refusal::BelowFloor { .. } => {
+            Refusal::Incarnation { .. }
+            | Refusal::RolledBack { .. }
+            | Refusal::BelowLowWaterMark { .. } => {
                 return;
             }
         };

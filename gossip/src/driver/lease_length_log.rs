@@ -23,7 +23,7 @@ impl LeaseLengthWarning {
             && core.knows_members(now)
             && let Some(view) = core.quorum().view()
             && let Some(configured) = self.configured.take()
-            && let in_force = view.vouch_for.get()
+            && let in_force = view.lease_length.get()
             && in_force != configured
         {
             let advice = "the configured lease length counts only at the bootstrap: to change the one \

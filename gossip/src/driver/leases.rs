@@ -214,7 +214,7 @@ impl Leases {
         // The deadline must be published before the owner can check the handle.
         self.status.publish(core.quorum().quorum_status(), core.quorum().lease_until());
         let cell =
-            Arc::new(LeaseCell::new(self.status.clone(), lease.clone(), token, view.genesis));
+            Arc::new(LeaseCell::new(self.status.clone(), lease.clone(), token, view.cluster_id));
         self.cells.insert(lease, cell.clone());
         // If the caller has stopped waiting, the handle is dropped here, and the next iteration
         // releases the lease.

@@ -32,7 +32,7 @@ pub enum NodeError {
     Seed(Arc<StartError>),
     /// The broadcast exceeds a limit. Nothing was sent.
     #[error(transparent)]
-    Tell(#[from] BroadcastError),
+    Broadcast(#[from] BroadcastError),
     /// The name of a lease or voter is invalid.
     #[error("this name cannot be used: {0}")]
     Name(#[from] IdError),

@@ -81,7 +81,9 @@ impl Node {
         // both cases.
         _ = self.ask(|core, now| core.leave(now)).await;
         match self.stopped().await {
-            StopReason::Left { acknowledged, told } => Ok(LeaveOutcome { acknowledged, told }),
+            StopReason::Left { acknowledged, notified: told } => {
+                Ok(LeaveOutcome { acknowledged, notified: told })
+            }
             other => Err(Stopped(other)),
         }
     }
@@ -116,5 +118,5 @@ pub struct LeaveOutcome {
     /// How many nodes acknowledged the leave.
     pub acknowledged: usize,
     /// How many nodes were notified.
-    pub told: usize,
+    pub notified: usize,
 }

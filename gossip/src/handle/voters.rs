@@ -44,8 +44,8 @@ impl Node {
     /// crate `fencing-gate`).
     pub async fn cluster_id(&self) -> Result<ClusterId, Stopped> {
         let mut status = self.shared.status.clone();
-        if let Ok(status) = status.wait_for(|s| s.genesis.is_some() || s.stopped.is_some()).await
-            && let Some(cluster_id) = status.genesis
+        if let Ok(status) = status.wait_for(|s| s.cluster_id.is_some() || s.stopped.is_some()).await
+            && let Some(cluster_id) = status.cluster_id
         {
             return Ok(cluster_id);
         }
@@ -113,7 +113,8 @@ impl Node {
     ///
     /// The call returns once this node has recorded the request. The node asks the voters in turn,
     /// and a voter proposes the change only if its own configuration allows it. An
-    /// [`Event::View`](crate::Event::View) with the new [`vouch_for`](View::vouch_for) confirms it.
+    /// [`Event::View`](crate::Event::View) with the new [`lease_length`](View::lease_length)
+    /// confirms it.
     ///
     /// A new request replaces the previous one. A request for the current length withdraws the
     /// previous one, unless a voter is about to propose that, and results in

@@ -270,7 +270,7 @@ impl Node {
         let help = "How long this node stays in quorum without further vouchers";
         all.gauge("gossip_quorum_left_seconds", help, left.as_secs_f64());
         let (Some(view), Some(health)) = (quorum.view(), self.voter_health()) else { return };
-        let cluster_id = view.genesis.to_string();
+        let cluster_id = view.cluster_id.to_string();
         all.add(
             Kind::Gauge,
             ("gossip_view_info", "The id of this node's cluster"),
@@ -278,7 +278,7 @@ impl Node {
             1.0,
         );
         all.gauge("gossip_view_epoch", "The epoch of the newest view", view.epoch.get() as f64);
-        let healthy = health.count(VoterCondition::Well);
+        let healthy = health.count(VoterCondition::Healthy);
         all.gauge("gossip_voters", "Nodes that vote", health.voters.len() as f64);
         all.gauge(
             "gossip_voters_in_touch",

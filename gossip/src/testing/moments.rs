@@ -19,8 +19,9 @@ pub enum Moment {
     Send,
     /// The application reads from one of its sockets.
     Receive,
-    /// A check by [`Lease::peek`](crate::lease::Lease::peek) passes, as that of a shard does. This leaves
-    /// out the task that only keeps the lease. Until any host has had one, every check counts.
+    /// A check by [`Lease::peek`](crate::lease::Lease::peek) passes, as that of a shard does. This
+    /// leaves out the task that only keeps the lease. Until any host has had one, every check
+    /// counts.
     WorkerCheck,
 }
 
@@ -119,7 +120,7 @@ impl Moments {
     }
 
     pub(super) fn note_view(&mut self, host: IpAddr, node: &NodeId, view: &View) {
-        for loser in self.clusters.entry(view.genesis).or_default().update(host, node, view) {
+        for loser in self.clusters.entry(view.cluster_id).or_default().update(host, node, view) {
             for (wait, _) in self.waits.values_mut() {
                 if let Awaited::Takeover(from) = wait.awaited
                     && from.is_none_or(|from| from == loser)

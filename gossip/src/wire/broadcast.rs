@@ -13,11 +13,10 @@ use crate::input_error::BroadcastError;
 ///  ├──────────┼────────────┼───────────┼──────────┼───────┼──────┤
 ///  │  sender  │   number   │ len topic │ len body │ topic │ body │
 /// ```
-#[doc(alias = "Broadcast")]
 #[derive(Clone, PartialEq, Eq)]
-pub struct Hint(Arc<[u8]>);
+pub struct Broadcast(Arc<[u8]>);
 
-impl Hint {
+impl Broadcast {
     /// The longest topic, in bytes.
     ///
     /// It has room for a name, and leaves most of the message to the body.
@@ -110,10 +109,10 @@ impl Hint {
     }
 }
 
-impl fmt::Debug for Hint {
+impl fmt::Debug for Broadcast {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        let mut shown = f.debug_struct("Hint");
-        shown.field("life", &self.instance_id()).field("number", &self.number());
+        let mut shown = f.debug_struct("Broadcast");
+        shown.field("instance_id", &self.instance_id()).field("number", &self.number());
         shown.field("topic", &self.topic()).field("body", &self.body()).finish()
     }
 }
@@ -130,21 +129,21 @@ mod tests {
             (&"t".repeat(32), &[0xff; 224]),
             ("t", &[1; 255]),
         ] {
-            let message = Hint::new(InstanceId(7), 9, topic, body).expect("short enough");
+            let message = Broadcast::new(InstanceId(7), 9, topic, body).expect("short enough");
             let fields = (message.instance_id(), message.number(), message.topic(), message.body());
             assert_eq!(fields, (InstanceId(7), 9, topic, body));
             let mut bytes = message.as_bytes().to_vec();
             for len in 0..bytes.len() {
-                assert_eq!(Hint::of_bytes(&bytes[..len]), None);
+                assert_eq!(Broadcast::of_bytes(&bytes[..len]), None);
             }
             bytes.extend(b"future field");
-            assert_eq!(Hint::of_bytes(&bytes), Some(message));
+            assert_eq!(Broadcast::of_bytes(&bytes), Some(message));
         }
     }
 
     #[test]
     fn limits_apply_to_encoding_and_decoding() {
-        let new = |topic: &str, body: &[u8]| Hint::new(InstanceId(7), 9, topic, body);
+        let new = |topic: &str, body: &[u8]| Broadcast::new(InstanceId(7), 9, topic, body);
         assert_eq!(new("", b""), Err(BroadcastError::Topic { len: 0 }));
         assert_eq!(new(&"t".repeat(33), b""), Err(BroadcastError::Topic { len: 33 }));
         assert_eq!(new("a\nb", b""), Err(BroadcastError::Topic { len: 3 }));
@@ -154,7 +153,7 @@ mod tests {
         for (at, wrong) in [(12, 0), (12, 6), (12, 33), (13, 252), (14, 0xff), (14, b'\n')] {
             let mut bytes = bytes.clone();
             bytes[at] = wrong;
-            assert_eq!(Hint::of_bytes(&bytes), None, "byte {at} is {wrong}");
+            assert_eq!(Broadcast::of_bytes(&bytes), None, "byte {at} is {wrong}");
         }
     }
 }

@@ -25,10 +25,10 @@ pub fn looks_like_heartbeat(bytes: &[u8]) -> bool {
 
 /// Whether a plaintext datagram is a [`Head::Delta`](super::Head::Delta) that starts with a
 /// [`StateMessage`](super::StateMessage).
-#[cfg(any(test, feature = "seal"))]
+#[cfg(any(test, feature = "crypto"))]
 pub(crate) fn is_state_message(plain: &[u8]) -> bool {
-    // These are the indices of `Head::Delta` and `Item::More`, which are their first bytes on the
-    // wire.
+    // These are the indices of `Head::Delta` and `Item::Extension`, which are their first bytes on
+    // the wire.
     const DELTA: u8 = 12;
     const MORE: u8 = 5;
     matches!(

@@ -6,13 +6,13 @@
 //!
 //! | what | how |
 //! | --- | --- |
-//! | data on an existing message | a kind of [`More`](super::More). A receiver skips kinds that it does not know |
-//! | a message that needs no reply | a kind of `More` after [`Head::Delta`](super::Head::Delta), which has no effect by itself |
+//! | data on an existing message | a kind of [`Extension`](super::Extension). A receiver skips kinds that it does not know |
+//! | a message that needs no reply | a kind of `Extension` after [`Head::Delta`](super::Head::Delta), which has no effect by itself |
 //! | a message that needs a reply | the same, to receivers of the new minor version; the old way for the others |
 //! | a [`Refusal`](crate::member::Refusal) | a variant at the end, to receivers of the new minor version; older nodes get the nearest one that they know |
 //! | anything in a record or in opinions | only when all members can read it, and with a new version of the record |
 //! | a field at the end of a message | never: its bytes could be read as an item |
-//! | anything in views or deltas | from a higher cluster version on ([`Minor::LEVEL`](super::Minor::LEVEL)): voters compare hashes of them |
+//! | anything in views or deltas | from a higher cluster version on ([`Minor::CLUSTER_VERSION`](super::Minor::CLUSTER_VERSION)): voters compare hashes of them |
 //! | anything else in state files | with another format (`driver::storage`) |
 
 use serde::ser::SerializeTuple as _;
@@ -25,20 +25,17 @@ use super::state::{Message, StateMessage, StateRounds, StateSummary};
 use crate::codec::Tag;
 use crate::core::types::exit_notice::ExitNotice;
 use crate::core::types::view::ClusterId;
-use crate::wire::broadcast::Hint;
+use crate::wire::broadcast::Broadcast;
 
 /// An extension item, encoded as kind, length and bytes. A known kind ignores trailing bytes, so
-/// that it can grow. An unknown kind decodes as [`More::Unknown`].
-#[doc(alias = "Extension")]
+/// that it can grow. An unknown kind decodes as [`Extension::Unknown`].
 #[derive(Debug, Clone, PartialEq, Eq)]
 #[non_exhaustive]
-pub enum More {
+pub enum Extension {
     /// The sender's cluster id, in join requests and replies.
-    #[doc(alias = "ClusterId")]
-    History(History),
+    ClusterId(ClusterIdItem),
     /// A broadcast, in heartbeats.
-    #[doc(alias = "Broadcast")]
-    Hint(Hint),
+    Broadcast(Broadcast),
     /// The cluster time, in heartbeats with a survey, beyond a full mesh.
     Time(Time),
     /// The reduced heartbeat rate, in heartbeats whose sender needs no vouchers.
@@ -80,24 +77,22 @@ const PROBE_REFUSED_KIND: u16 = 25;
 /// The sender's cluster id. Nodes with different ids belong to different clusters, even if the
 /// names are equal.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-#[doc(alias = "ClusterId")]
-pub struct History {
+pub struct ClusterIdItem {
     /// The cluster id, or `None` if the sender knows none yet.
-    #[doc(alias = "cluster_id")]
-    pub genesis: Option<ClusterId>,
+    pub cluster_id: Option<ClusterId>,
     /// The sender does not know the receiver, and asks for another join request to this instance,
     /// with a cluster id.
     pub unknown: bool,
 }
 
-impl History {
+impl ClusterIdItem {
     const KIND: u16 = 1;
     const LEN: usize = 9;
 
     fn to_bytes(self) -> [u8; Self::LEN] {
         let mut bytes = [0; Self::LEN];
         // Zero stands for no cluster id.
-        bytes[..8].copy_from_slice(&self.genesis.map_or(0, |id| id.0).to_le_bytes());
+        bytes[..8].copy_from_slice(&self.cluster_id.map_or(0, |id| id.0).to_le_bytes());
         bytes[8] = self.unknown.into();
         bytes
     }
@@ -105,7 +100,10 @@ impl History {
     fn of_bytes(bytes: &[u8]) -> Option<Self> {
         let (id, rest) = bytes.split_first_chunk()?;
         let id = u64::from_le_bytes(*id);
-        Some(Self { genesis: (id != 0).then_some(ClusterId(id)), unknown: rest.first()? & 1 == 1 })
+        Some(Self {
+            cluster_id: (id != 0).then_some(ClusterId(id)),
+            unknown: rest.first()? & 1 == 1,
+        })
     }
 }
 
@@ -118,7 +116,7 @@ impl Serialize for Bytes<'_> {
     }
 }
 
-impl Serialize for More {
+impl Serialize for Extension {
     fn serialize<S: Serializer>(&self, to: S) -> Result<S::Ok, S::Error> {
         const ZEROS: [u8; super::DATAGRAM_MAX] = [0; super::DATAGRAM_MAX];
 
@@ -126,8 +124,8 @@ impl Serialize for More {
         let mut summary = [0; 16];
         let state;
         let (kind, bytes): (u16, &[u8]) = match self {
-            Self::History(value) => (History::KIND, &value.to_bytes()),
-            Self::Hint(message) => (Hint::KIND, message.as_bytes()),
+            Self::ClusterId(value) => (ClusterIdItem::KIND, &value.to_bytes()),
+            Self::Broadcast(message) => (Broadcast::KIND, message.as_bytes()),
             Self::Time(value) => (Time::KIND, &value.to_bytes()),
             Self::Pace(value) => (Pace::KIND, &value.to_bytes()),
             Self::Reachability(value) => (Reachability::KIND, &value.to_bytes()),
@@ -154,7 +152,7 @@ impl Serialize for More {
     }
 }
 
-impl<'de> Deserialize<'de> for More {
+impl<'de> Deserialize<'de> for Extension {
     fn deserialize<D: Deserializer<'de>>(from: D) -> Result<Self, D::Error> {
         // The bytes are borrowed from the datagram, which bounds their length and avoids an
         // allocation.
@@ -163,12 +161,12 @@ impl<'de> Deserialize<'de> for More {
     }
 }
 
-impl More {
+impl Extension {
     /// Decodes the bytes of one kind, or says what is wrong with them.
     fn decode(kind: u16, bytes: &[u8]) -> Result<Self, &'static str> {
         Ok(match kind {
-            History::KIND => {
-                Self::History(History::of_bytes(bytes).ok_or("a cluster id is too short")?)
+            ClusterIdItem::KIND => {
+                Self::ClusterId(ClusterIdItem::of_bytes(bytes).ok_or("a cluster id is too short")?)
             }
             Time::KIND => Self::Time(Time::of_bytes(bytes).ok_or("a time is too short")?),
             Pace::KIND => Self::Pace(Pace::of_bytes(bytes).ok_or("a pace is too short")?),
@@ -212,10 +210,10 @@ impl More {
                 let len = u16::try_from(bytes.len()).or(Err("longer than a datagram"))?;
                 // A later release may have other limits, so an invalid broadcast is skipped and its
                 // heartbeat is kept.
-                if kind == Hint::KIND
-                    && let Some(message) = Hint::of_bytes(bytes)
+                if kind == Broadcast::KIND
+                    && let Some(message) = Broadcast::of_bytes(bytes)
                 {
-                    Self::Hint(message)
+                    Self::Broadcast(message)
                 } else {
                     Self::Unknown { kind, len }
                 }

@@ -1,7 +1,7 @@
 //! The fields of a heartbeat.
 //!
 //! [`Heartbeat`] itself never grows. A new field is a type like [`Pace`] here, with a variant of
-//! [`More`](super::More) that carries it.
+//! [`Extension`](super::Extension) that carries it.
 
 use serde::{Deserialize, Serialize};
 
@@ -25,8 +25,7 @@ pub struct Heartbeat {
     /// acknowledged. 65,535 means that many or more, or none yet.
     pub ack_lag: u16,
     /// The sender's quorum status.
-    #[doc(alias = "quorum_status")]
-    pub standing: QuorumStatus,
+    pub quorum_status: QuorumStatus,
     /// The epoch of the sender's stored view, if any.
     pub epoch: Option<Epoch>,
     /// Whether the sender only answers the receiver's heartbeats, and requests none.
@@ -53,8 +52,7 @@ pub struct Voucher {
     /// A hash of the cluster id and the instance ids of the voter and the receiver.
     pub bond: Key,
     /// The voter configuration in the voter's stored view, by its epoch.
-    #[doc(alias = "voter_config")]
-    pub electorate: Epoch,
+    pub voter_config: Epoch,
     /// The lease length, counted from the receipt of the heartbeat that the same message
     /// acknowledges.
     pub length: LeaseLength,
@@ -77,8 +75,7 @@ pub struct Survey {
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Contact {
     /// The voter configuration, by the epoch at which it began.
-    #[doc(alias = "voter_config")]
-    pub electorate: Epoch,
+    pub voter_config: Epoch,
     /// In the order of the voters' storage ids. Unknown beyond the last voter.
     pub ages: [Age; VOTERS_MAX],
 }

@@ -50,7 +50,7 @@ impl Batch {
     pub(crate) fn takes(message: &Message) -> bool {
         matches!(
             message,
-            Message::Ask { .. }
+            Message::Query { .. }
                 | Message::Answer { .. }
                 | Message::Certificate { .. }
                 | Message::Decided { .. }

@@ -1,5 +1,5 @@
-//! Refusals of join requests, and the kinds of [`More`](super::More) that minor version 2 adds for
-//! membership.
+//! Refusals of join requests, and the kinds of [`Extension`](super::Extension) that minor version 2
+//! adds for membership.
 
 use serde::{Deserialize, Serialize};
 
@@ -104,16 +104,16 @@ pub enum Refusal {
     /// It lacks the promises made up to incarnation `highest`, so the current incarnation has ended
     /// and neither votes nor vouches. Restart above `highest` with a new storage id. To vote again,
     /// the node must be made a voter again.
-    #[doc(alias = "RolledBack")]
-    Rewound {
+    #[serde(rename = "Rewound")]
+    RolledBack {
         /// The highest known incarnation with this storage id.
         highest: Incarnation,
     },
     /// Below the low-water mark: the name is unknown, and the incarnation is not above that mark of
     /// the tombstones. The tombstone table has overflowed, so every such node counts as dead.
     /// Restart above `highest`.
-    #[doc(alias = "BelowLowWaterMark")]
-    BelowFloor {
+    #[serde(rename = "BelowFloor")]
+    BelowLowWaterMark {
         /// The low-water mark: the highest incarnation dropped from the tombstone table.
         highest: Incarnation,
     },
@@ -121,8 +121,8 @@ pub enum Refusal {
     /// bootstrapped again while some nodes kept running. Both nodes report this.
     OtherCluster {
         /// The cluster id of the other node.
-        #[doc(alias = "cluster_id")]
-        genesis: ClusterId,
+        #[serde(rename = "genesis")]
+        cluster_id: ClusterId,
     },
 }
 
@@ -131,8 +131,8 @@ impl Refusal {
     pub fn highest(&self) -> Option<Incarnation> {
         match self {
             Self::Incarnation { highest }
-            | Self::Rewound { highest }
-            | Self::BelowFloor { highest } => Some(*highest),
+            | Self::RolledBack { highest }
+            | Self::BelowLowWaterMark { highest } => Some(*highest),
             Self::NameConflict | Self::Full | Self::OtherCluster { .. } => None,
         }
     }

@@ -12,10 +12,10 @@ use crate::core::quorum::Envelope;
 use crate::core::types::identity::{Incarnation, InstanceId, Key, Version};
 use crate::core::types::opinion::Opinions;
 use crate::core::types::record::Record;
-use crate::wire::extensions::More;
+use crate::wire::extensions::Extension;
 
 /// The message in a datagram. The order of the variants is part of the wire format. New messages
-/// are kinds of [`More`].
+/// are kinds of [`Extension`].
 #[derive(Debug, Clone, PartialEq, Serialize, Deserialize)]
 pub enum Head {
     /// Sent to a neighbour once per interval. Items: piggybacked updates.
@@ -62,8 +62,7 @@ pub enum Head {
         /// The number that the prober chose.
         nonce: Tag,
         /// The instance id of the target that replied.
-        #[doc(alias = "instance_id")]
-        life: InstanceId,
+        instance_id: InstanceId,
     },
     /// Anti-entropy: the digests of the 64 buckets of the member table, or of the 64 parts of one
     /// bucket.
@@ -170,7 +169,7 @@ pub enum Item {
     /// Zero bytes that lengthen a join request.
     Padding(Padding),
     /// An extension item. It may follow any head.
-    More(More),
+    Extension(Extension),
 }
 
 /// The versions that a node has of one member's record and opinions.
@@ -187,7 +186,7 @@ pub struct Stamp {
 impl Head {
     /// Whether an item may follow this head.
     pub(super) fn takes(&self, item: &Item) -> bool {
-        if matches!(item, Item::More(_)) {
+        if matches!(item, Item::Extension(_)) {
             return true;
         }
         match self {

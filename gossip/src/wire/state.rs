@@ -329,7 +329,7 @@ mod tests {
     use super::*;
     use crate::Config;
     use crate::codec::limits::DATAGRAM_MAX;
-    use crate::wire::{Encoder, Head, InstanceId, Item, More, Tag, classify, decode};
+    use crate::wire::{Encoder, Extension, Head, InstanceId, Item, Tag, classify, decode};
 
     fn samples(number: u64, copies: usize, len: usize) -> [Message; 8] {
         let (at, small) = (
@@ -392,9 +392,9 @@ mod tests {
         let summary = StateSummary { latest: 300, digest: 7 };
         assert_eq!(hex(summary.encode(&mut [0; 16])), "0700000000000000ac02");
         assert_eq!(StateSummary::decode(summary.encode(&mut [0; 16])), Some(summary));
-        let rounds = More::StateRounds(StateRounds(2));
+        let rounds = Extension::StateRounds(StateRounds(2));
         assert_eq!(hex(&crate::wire::pack(&rounds)), "170102");
-        assert_eq!(crate::wire::unpack::<More>(&[23, 1, 2]).ok(), Some(rounds));
+        assert_eq!(crate::wire::unpack::<Extension>(&[23, 1, 2]).ok(), Some(rounds));
     }
 
     #[test]
@@ -403,8 +403,10 @@ mod tests {
         for message in samples(COUNTER_MAX, Message::COPIES_MAX, Message::PIECE_LEN) {
             let (kind, bytes) = message.encode();
             assert!((0..bytes.len()).all(|len| Message::decode(kind, &bytes[..len]).is_none()));
-            let (item, mut buf) =
-                (Item::More(More::State(StateMessage(message.into()))), [0; DATAGRAM_MAX]);
+            let (item, mut buf) = (
+                Item::Extension(Extension::State(StateMessage(message.into()))),
+                [0; DATAGRAM_MAX],
+            );
             let mut encoder = Encoder::new(&config, &mut buf, InstanceId(1), Tag(2), &Head::Delta);
             assert!(encoder.push(&item), "{kind}");
             let (len, mut items) = (encoder.finish(), Vec::new());

@@ -39,7 +39,7 @@ async fn three_nodes_bootstrap_and_grant_leases_with_growing_tokens() {
     let view = nodes[0].view().await.expect("runs").expect("founded");
     assert_eq!(
         (permit.token(), permit.cluster_id(), permit.lease().as_str()),
-        (first.token(), view.genesis, "db")
+        (first.token(), view.cluster_id, "db")
     );
     assert!(permit.good_for() > Duration::ZERO && permit.good_for() < Duration::from_secs(1));
     assert_eq!(view.leases.get(first.name()).map(|grant| grant.token), Some(first.token()));
@@ -127,7 +127,10 @@ async fn a_restart_never_bootstraps_again() {
     assert_eq!(again.cluster_id(), genesis);
     assert!(again.token() > token, "numbers go on where they were");
     for node in &nodes {
-        assert_eq!(node.view().await.expect("runs").expect("it is on the disk").genesis, genesis);
+        assert_eq!(
+            node.view().await.expect("runs").expect("it is on the disk").cluster_id,
+            genesis
+        );
     }
 }
 
@@ -227,8 +230,8 @@ async fn voters_are_replaced() {
     let n4 = id("n4");
     reported(&nodes[1], "a change", |e| match e {
         Event::View { view } => {
-            view.electorate.next.is_none()
-                && view.electorate.voters.iter().any(|(_, name)| *name == n4)
+            view.voter_config.next.is_none()
+                && view.voter_config.voters.iter().any(|(_, name)| *name == n4)
         }
         _ => false,
     })
@@ -259,7 +262,7 @@ async fn leases_are_lengthened_for_a_longer_interval() {
     slow.change_lease_length(length).await.expect("it suits this node, and the others");
     for node in [&slow, &nodes[0]] {
         until("a change", async || {
-            node.view().await.expect("runs").expect("founded").vouch_for.get() == length
+            node.view().await.expect("runs").expect("founded").lease_length.get() == length
         })
         .await;
     }
@@ -345,7 +348,7 @@ async fn founders_that_were_told_different_leases_start_over_with_other_disks() 
     let nodes = start([short; 3], true).await;
     drop(nodes[2].acquire("db").await.expect("granted"));
     let view = nodes[2].view().await.expect("runs").expect("founded");
-    assert_eq!(view.vouch_for.get(), short);
+    assert_eq!(view.lease_length.get(), short);
 }
 
 #[tokio::test(start_paused = true)]
@@ -388,7 +391,7 @@ async fn a_minority_steps_down_before_the_majority_takes_over_and_returns_by_its
 /// Reads events up to the first view of the incarnation after `before`, which starts with the
 /// stored view.
 async fn no_view_is_forgotten(events: &mut gossip::Events, before: gossip::Incarnation) {
-    let (mut started, mut newest) = (None, gossip::lease::Epoch::GENESIS);
+    let (mut started, mut newest) = (None, gossip::lease::Epoch::FIRST);
     while started <= Some(before) {
         match events.next().await.expect("runs") {
             Event::Started { incarnation } => {

@@ -103,11 +103,15 @@ fn refusals() -> Vec<u8> {
         script::step(
             1,
             1,
-            &sample::extended(1, &Head::Probe { nonce, target }, wire::More::ReportRefusal),
+            &sample::extended(1, &Head::Probe { nonce, target }, wire::Extension::ReportRefusal),
         ),
         script::act(2, 1, script::REFUSED, &[]),
         script::act(2, 1, script::REFUSED, &[]),
-        script::step(1, 1, &sample::extended(1, &Head::Delta, wire::More::ProbeRefused(nonce))),
+        script::step(
+            1,
+            1,
+            &sample::extended(1, &Head::Delta, wire::Extension::ProbeRefused(nonce)),
+        ),
         script::step(1, 8, &[]),
     ];
     steps.concat()
@@ -118,8 +122,8 @@ fn hanging() -> Vec<u8> {
     let mut script = script::header(Disk::Founded, false);
     for number in 0..200 {
         let length = LeaseLength::clamped(Duration::from_millis(500 + number));
-        let (epoch, before) = (Epoch::GENESIS, 0);
-        let decided = Message::Decided { epoch, before, delta: Delta::SetVouch(length) };
+        let (epoch, before) = (Epoch::FIRST, 0);
+        let decided = Message::Decided { epoch, before, delta: Delta::SetLeaseLength(length) };
         script.extend(script::message_step(1, 2, &decided));
         if number == 0 {
             script.extend(script::act(1, 0, script::BEGIN_WRITE, &[]));

@@ -8,7 +8,7 @@ mod fuzz_seeds;
 mod golden;
 mod quiet;
 mod quorum_rules;
-#[cfg(feature = "seal")]
+#[cfg(feature = "crypto")]
 mod seal;
 mod seeds;
 mod vouchers;

@@ -17,15 +17,15 @@ use gossip::{Config, Identity, Incarnation, Metadata, NodeId};
 const MS: Duration = Duration::from_millis(1);
 const STEP: Duration = Duration::from_millis(10);
 /// The lease length.
-const VOUCH_FOR: Duration = Duration::from_secs(4);
+const LEASE_LENGTH: Duration = Duration::from_secs(4);
 const RHO: f64 = 1e-3;
 const MARGIN: Duration = Duration::from_millis(10);
 
 fn config() -> Config {
     let builder =
-        Config::builder("vouchers").interval(100 * MS).lease(VOUCH_FOR).silence_max(1000 * MS);
+        Config::builder("vouchers").interval(100 * MS).lease(LEASE_LENGTH).silence_max(1000 * MS);
     // Keeps nodes from being suspended for being deaf, since the tests hold back acknowledgements.
-    let builder = builder.clock_drift_max(RHO).lease_margin(MARGIN).deaf_after(600 * VOUCH_FOR);
+    let builder = builder.clock_drift_max(RHO).lease_margin(MARGIN).deaf_after(600 * LEASE_LENGTH);
     builder.build().expect("valid")
 }
 
@@ -42,7 +42,7 @@ fn identity(name: &str, disk: u8, incarnation: u64, boot: u8) -> Identity {
 fn view() -> View {
     let mut voters = Voters::default();
     assert!(voters.insert(StorageId([1; 16]), NodeId::new("voter").expect("a name")));
-    View::genesis(ClusterId(7), voters, LeaseLength::clamped(VOUCH_FOR))
+    View::first(ClusterId(7), voters, LeaseLength::clamped(LEASE_LENGTH))
 }
 
 /// The two clocks are far apart, so that a test fails if one is taken for the other.
@@ -53,7 +53,7 @@ fn at(boot: Duration) -> Now {
 fn node(now: Duration, identity: Identity, view: View) -> Node {
     let addr = SocketAddr::from(([10, 0, 0, identity.storage.0[0]], 7000));
     let durable = Durable {
-        vouch_for_max: Some(view.vouch_for),
+        lease_length_max: Some(view.lease_length),
         view: Some(view.into()),
         ..Durable::default()
     };
@@ -204,7 +204,7 @@ fn an_acknowledgement_of_a_previous_incarnation_counts_for_nothing() {
     for (incarnation, boot) in [(2, 9), (1, 9)] {
         for readdressed in [false, true] {
             pair.restart(identity("holder", 8, incarnation, boot));
-            pair.run(VOUCH_FOR);
+            pair.run(LEASE_LENGTH);
             let own = pair[HOLDER].identity().instance_id().tag();
             for bytes in &late {
                 let acked = heartbeat(bytes).and_then(|beat| beat.ack).expect("an acknowledgement");
@@ -274,7 +274,7 @@ fn a_voucher_counts_from_before_its_heartbeat_left() {
         .expect("the voter's next heartbeat");
     pair.run(400 * MS);
     pair.give(&answer);
-    let length = lease_of(LeaseLength::clamped(VOUCH_FOR), RHO, MARGIN);
+    let length = lease_of(LeaseLength::clamped(LEASE_LENGTH), RHO, MARGIN);
     assert_eq!(pair.lease_until(), Moment::from(at(sent)).plus(length));
 }
 
@@ -293,15 +293,18 @@ fn a_voter_does_not_receive_in_the_past() {
     pair[VOTER].handle_datagram(at(received - 1500 * MS), from, &last);
     let holder = pair[HOLDER].identity().clone();
     let gone = |voter: &Node| {
-        voter.quorum().view().is_some_and(|v| v.is_gone(&holder.id, holder.incarnation))
+        voter.quorum().view().is_some_and(|v| v.has_tombstone(&holder.id, holder.incarnation))
     };
     while !gone(&pair[VOTER]) {
-        assert!(pair.now < received + 3 * VOUCH_FOR, "it is found dead at last");
+        assert!(pair.now < received + 3 * LEASE_LENGTH, "it is found dead at last");
         pair.run(STEP);
     }
     let after = pair.now - received;
-    assert!(after > VOUCH_FOR, "evicted {after:?} after a heartbeat that was vouched for");
-    assert!(after < VOUCH_FOR + 500 * MS, "and nothing but that voucher was waited for: {after:?}");
+    assert!(after > LEASE_LENGTH, "evicted {after:?} after a heartbeat that was vouched for");
+    assert!(
+        after < LEASE_LENGTH + 500 * MS,
+        "and nothing but that voucher was waited for: {after:?}"
+    );
 }
 
 /// V6: nor does a holder's lease revive if one of its clocks goes back.
@@ -312,9 +315,11 @@ fn a_lease_that_has_run_out_does_not_revive_when_a_clock_goes_back() {
         raw: now.raw + raw,
         ..now
     };
-    for (boot, raw) in
-        [(VOUCH_FOR, VOUCH_FOR), (VOUCH_FOR, Duration::ZERO), (Duration::ZERO, VOUCH_FOR)]
-    {
+    for (boot, raw) in [
+        (LEASE_LENGTH, LEASE_LENGTH),
+        (LEASE_LENGTH, Duration::ZERO),
+        (Duration::ZERO, LEASE_LENGTH),
+    ] {
         let mut pair = Pair::in_quorum();
         let late = pair.delay_some();
         let before = at(pair.now);
@@ -367,10 +372,11 @@ fn a_suspended_node_is_acknowledged_without_a_voucher() {
 /// V2, S4: the holder may have been evicted in a view that it has not seen yet, and its tombstone
 /// may have been dropped since.
 #[test]
-fn a_node_that_has_yet_to_see_the_floor_that_has_passed_it_is_not_vouched_for() {
+fn a_node_that_has_yet_to_see_the_low_water_mark_that_has_passed_it_is_not_vouched_for() {
     let ever_in_quorum = |floor: Option<u64>| {
         let floor = floor.map(|floor| Incarnation::new(floor).expect("in range"));
-        let mut pair = Pair::met(View { epoch: view().epoch.next(), floor, ..view() });
+        let mut pair =
+            Pair::met(View { epoch: view().epoch.next(), low_water_mark: floor, ..view() });
         (0..300).any(|_| {
             pair.run(STEP);
             pair.is_in_quorum()

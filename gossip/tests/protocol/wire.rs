@@ -11,10 +11,10 @@ use gossip::core::quorum::LeaseLength;
 use gossip::lease::Epoch;
 use gossip::member::{BootId, Pause, Refusal, StorageId, Version};
 use gossip::wire::{
-    Ack, Age, Bucket, Caller, Contact, Count, Doubt, Doubts, Encoder, Frame, Head, Heartbeat,
-    HeartbeatInterval, InstanceId, Item, Key, Level, Micros, Minor, More, Opinions, Pace, Padding,
-    QuorumStatus, Reach, Reachability, Reject, Stamp, Sums, Survey, Tag, Time, Voucher, decode,
-    pack, reseal, unpack,
+    Ack, Age, Bucket, Caller, Contact, Count, Doubt, Doubts, Encoder, Extension, Frame, Head,
+    Heartbeat, HeartbeatInterval, InstanceId, Item, Key, Level, Micros, Minor, Opinions, Pace,
+    Padding, QuorumStatus, Reach, Reachability, Reject, Stamp, Sums, Survey, Tag, Time, Voucher,
+    decode, pack, reseal, unpack,
 };
 use gossip::{Config, Identity, Incarnation, Metadata, NodeId, Opinion, Record, Status};
 
@@ -62,7 +62,7 @@ fn heartbeat() -> Heartbeat {
         interval: HeartbeatInterval::clamped(Duration::from_millis(100)),
         ack: Some(Ack { seq: Count::clamped(69_999), held: 1234 }),
         ack_lag: 2,
-        standing: QuorumStatus::Unvoted,
+        quorum_status: QuorumStatus::Unvoted,
         epoch: None,
         returning: false,
         voucher: None,
@@ -79,18 +79,18 @@ fn age(voter: usize) -> Option<Duration> {
 /// One sample of each message, with its name.
 fn samples() -> Vec<(&'static str, Head, Vec<Item>)> {
     let full = Heartbeat {
-        standing: QuorumStatus::InQuorum,
+        quorum_status: QuorumStatus::InQuorum,
         returning: true,
         voucher: Some(Voucher {
             bond: Key(2),
-            electorate: Epoch::GENESIS.next(),
+            voter_config: Epoch::FIRST.next(),
             length: LeaseLength::clamped(Duration::from_secs(1)),
         }),
         survey: Some(Survey {
             digest: Tag(6),
             wall: Some(1_700_000_000_000_000),
             contact: Some(Contact {
-                electorate: Epoch::GENESIS.next(),
+                voter_config: Epoch::FIRST.next(),
                 ages: std::array::from_fn(|voter| {
                     Age::at_least(age(voter), Duration::from_millis(100))
                 }),
@@ -126,19 +126,21 @@ fn samples() -> Vec<(&'static str, Head, Vec<Item>)> {
         ("refused_full", Head::Refused(Refusal::Full), Vec::new()),
         (
             "refused_rewound",
-            Head::Refused(Refusal::Rewound { highest: Incarnation::new(4).expect("in range") }),
+            Head::Refused(Refusal::RolledBack { highest: Incarnation::new(4).expect("in range") }),
             Vec::new(),
         ),
         (
             "refused_below_floor",
-            Head::Refused(Refusal::BelowFloor { highest: Incarnation::new(4).expect("in range") }),
+            Head::Refused(Refusal::BelowLowWaterMark {
+                highest: Incarnation::new(4).expect("in range"),
+            }),
             Vec::new(),
         ),
         ("who", Head::Who, Vec::new()),
         ("probe", Head::Probe { nonce: Tag(1), target: Key(2) }, Vec::new()),
         ("ping", Head::Ping { nonce: Tag(1), origin: Key(2) }, Vec::new()),
         ("pong", Head::Pong { nonce: Tag(1), origin: Key(2) }, Vec::new()),
-        ("alive", Head::Alive { nonce: Tag(1), life: InstanceId(2) }, Vec::new()),
+        ("alive", Head::Alive { nonce: Tag(1), instance_id: InstanceId(2) }, Vec::new()),
         (
             "summary",
             Head::Summary { bucket: Some(Bucket::of(63)), sums: Sums::from_fn(|i| i as u32) },
@@ -388,8 +390,8 @@ fn the_largest_items_fit_into_one_datagram() {
 /// later without negotiation.
 #[test]
 fn what_was_added_later_is_skipped() {
-    let wide = More::Unknown { kind: 700, len: 900 };
-    let more = [Item::More(More::Unknown { kind: 699, len: 12 }), Item::More(wide)];
+    let wide = Extension::Unknown { kind: 700, len: 900 };
+    let more = [Item::Extension(Extension::Unknown { kind: 699, len: 12 }), Item::Extension(wide)];
     for (name, head, items) in samples() {
         let mut said = items.clone();
         said.extend(more.iter().cloned());
@@ -411,26 +413,26 @@ fn what_was_added_later_is_skipped() {
 fn what_minor_version_2_adds_has_these_bytes() {
     let (key, incarnation) =
         (Key(0x0807_0605_0403_0201), Incarnation::try_from(9).expect("in range"));
-    let report = |reach| More::Reachability(Reachability { key, incarnation, reach });
-    let cases: [(More, &[u8]); 7] = [
-        (More::ReportRefusal, &[24, 0]),
-        (More::ProbeRefused(Tag(0x0403_0201)), &[25, 4, 1, 2, 3, 4]),
+    let report = |reach| Extension::Reachability(Reachability { key, incarnation, reach });
+    let cases: [(Extension, &[u8]); 7] = [
+        (Extension::ReportRefusal, &[24, 0]),
+        (Extension::ProbeRefused(Tag(0x0403_0201)), &[25, 4, 1, 2, 3, 4]),
         (report(Reach::Reachable), &[5, 17, 1, 2, 3, 4, 5, 6, 7, 8, 9, 0, 0, 0, 0, 0, 0, 0, 0]),
         (report(Reach::Unreachable), &[5, 17, 1, 2, 3, 4, 5, 6, 7, 8, 9, 0, 0, 0, 0, 0, 0, 0, 1]),
         (report(Reach::Forgotten), &[5, 17, 1, 2, 3, 4, 5, 6, 7, 8, 9, 0, 0, 0, 0, 0, 0, 0, 2]),
         (
-            More::Caller(Caller { joined: true, addressee: None }),
+            Extension::Caller(Caller { joined: true, addressee: None }),
             &[6, 9, 0, 0, 0, 0, 0, 0, 0, 0, 1],
         ),
         (
-            More::Caller(Caller { joined: false, addressee: Some(key) }),
+            Extension::Caller(Caller { joined: false, addressee: Some(key) }),
             &[6, 9, 1, 2, 3, 4, 5, 6, 7, 8, 2],
         ),
     ];
     for (more, bytes) in cases {
         let (config, mut buf, mut read) = (config(), [0; DATAGRAM_MAX], Vec::new());
         let mut encoder = Encoder::new(&config, &mut buf, InstanceId(1), Tag(2), &Head::Delta);
-        let item = Item::More(more);
+        let item = Item::Extension(more);
         assert!(encoder.push(&item));
         let len = encoder.finish();
         assert!(buf[..len - 4].ends_with(bytes), "{item:?}");
@@ -441,11 +443,11 @@ fn what_minor_version_2_adds_has_these_bytes() {
 
 #[test]
 fn failure_reports_and_batches_have_these_bytes() {
-    let item = |kind: u16, list: &[u8]| unpack::<More>(&pack(&(kind, list)));
+    let item = |kind: u16, list: &[u8]| unpack::<Extension>(&pack(&(kind, list)));
     let bytes = [1, 0, 0, 0, 1, 2, 0, 0, 0, 80, 3, 0, 0, 0, 0];
     let reports = item(10, &bytes).expect("it is valid");
     assert_eq!(pack(&reports)[2..], bytes);
-    let More::FailureReports(reports) = reports else { panic!("{reports:?}") };
+    let Extension::FailureReports(reports) = reports else { panic!("{reports:?}") };
     let read: Vec<_> = reports.iter().map(|report| (report.subject, report.suspicion)).collect();
     assert_eq!(read, [(Tag(1), Some((Tag(2), Level::of(8.0)))), (Tag(3), None)]);
     assert!(item(10, &bytes[..14]).is_err(), "the last report is cut short");
@@ -454,14 +456,14 @@ fn failure_reports_and_batches_have_these_bytes() {
     let bytes = [3, 7, 1, b'n', 9, 5, 1, b'n', 9, 4];
     let batch = item(11, &bytes).expect("it is valid");
     assert_eq!(pack(&batch)[2..], bytes);
-    assert!(matches!(batch, More::Batch(batch) if batch.messages.len() == 2));
+    assert!(matches!(batch, Extension::Batch(batch) if batch.messages.len() == 2));
     assert!(item(11, &pack(&gossip::wire::Message::Enlist)).is_err(), "other messages go alone");
 
     // Decision 7, which suspends 64 members with short names. Decoded, it is much larger than a
     // datagram.
     let subjects = (0..64).flat_map(|number| [2, b'a' + number / 8, b'a' + number % 8, 1]);
     let bytes: Vec<u8> = [12, 7, 0, 0, 64].into_iter().chain(subjects).collect();
-    let More::Batch(batch) = item(11, &bytes).expect("it is valid") else { panic!("a batch") };
+    let Extension::Batch(batch) = item(11, &bytes).expect("it is valid") else { panic!("a batch") };
     assert!(matches!(batch.messages[..], [gossip::wire::Message::Decided { .. }]));
 }
 
@@ -475,7 +477,7 @@ fn an_exit_notice_has_these_bytes() {
     };
     for frees_leases in [false, true] {
         let notice = gossip::wire::ExitNotice::new(process.clone(), frees_leases);
-        let item = Item::More(More::Exit(Box::new(notice)));
+        let item = Item::Extension(Extension::Exit(Box::new(notice)));
         let (config, mut buf, mut read) = (config(), [0; DATAGRAM_MAX], Vec::new());
         let mut encoder = Encoder::new(&config, &mut buf, InstanceId(1), Tag(0), &Head::Delta);
         assert!(encoder.push(&item));
@@ -518,26 +520,26 @@ fn a_time_is_read_as_it_was_written() {
     };
     let none = time(i64::MIN, u32::MAX, None);
     for time in [time(1_700_000_000_000_000, 250, Some(Duration::from_millis(300))), none] {
-        let bytes = pack(&More::Time(time));
+        let bytes = pack(&Extension::Time(time));
         assert_eq!(bytes.len(), 2 + 13);
-        assert_eq!(unpack::<More>(&bytes).ok(), Some(More::Time(time)));
+        assert_eq!(unpack::<Extension>(&bytes).ok(), Some(Extension::Time(time)));
         let longer = [&[3, 15][..], &bytes[2..], &[7, 7]].concat();
-        assert_eq!(unpack::<More>(&longer).ok(), Some(More::Time(time)));
+        assert_eq!(unpack::<Extension>(&longer).ok(), Some(Extension::Time(time)));
         let shorter = [&[3, 12][..], &bytes[2..14]].concat();
-        assert!(unpack::<More>(&shorter).is_err());
+        assert!(unpack::<Extension>(&shorter).is_err());
     }
 }
 
 /// A node cannot delay suspicion of itself by more than three intervals.
 #[test]
 fn a_pace_is_one_byte_within_limits() {
-    let pace = |skips, spares| Some(More::Pace(Pace::new(skips, spares)));
-    assert_eq!(pack(&More::Pace(Pace::new(1, 3))), [4, 1, 0x31]);
+    let pace = |skips, spares| Some(Extension::Pace(Pace::new(skips, spares)));
+    assert_eq!(pack(&Extension::Pace(Pace::new(1, 3))), [4, 1, 0x31]);
     assert_eq!(unpack(&[4, 2, 0x31, 7]).ok(), pace(1, 3));
     assert!(matches!(
-        unpack(&[4, 1, 0xff]), Ok(More::Pace(most)) if (most.skips(), most.spares()) == (3, 3)
+        unpack(&[4, 1, 0xff]), Ok(Extension::Pace(most)) if (most.skips(), most.spares()) == (3, 3)
     ));
-    assert!(unpack::<More>(&[4, 0]).is_err());
+    assert!(unpack::<Extension>(&[4, 0]).is_err());
 }
 
 #[test]

@@ -11,11 +11,11 @@ use std::time::Duration;
 use crate::fuzz::fixture::{self, Disk, config, later_view as full_view};
 use crate::fuzz::{messages, sample};
 use gossip::core::quorum::{
-    Cause, ClusterId, Delta, Denial, Durable, Envelope, Epoch, GONE_MAX, Grant, InitialVoters,
-    LEASES_MAX, LeaseLength, Message, RequestKind, SUSPENDED_MAX, Subject, Subjects, Suspension,
-    Table, Tombstone, VOTERS_MAX, View, VoterConfig, Voters,
+    Cause, ClusterId, Delta, Denial, Durable, Envelope, Epoch, Grant, InitialVoters, LEASES_MAX,
+    LeaseLength, Message, RequestKind, SUSPENDED_MAX, Subject, Subjects, Suspension,
+    TOMBSTONES_MAX, Table, Tombstone, VOTERS_MAX, View, VoterConfig, Voters,
 };
-use gossip::core::register::Ballots;
+use gossip::core::register::Acceptor;
 use gossip::core::{DATAGRAM_MAX, Node, Now};
 use gossip::member::{BootId, Refusal, StorageId};
 use gossip::wire::{
@@ -51,10 +51,10 @@ fn every_message_has_the_bytes_it_always_had() {
 
 fn full_durable() -> Durable {
     Durable {
-        founders: Some(fixture::founders()),
+        initial_voters: Some(fixture::initial_voters()),
         view: Some(Arc::new(full_view())),
-        ballots: fixture::ballots(),
-        vouch_for_max: Some(LeaseLength::clamped(Duration::from_secs(3))),
+        acceptor: fixture::ballots(),
+        lease_length_max: Some(LeaseLength::clamped(Duration::from_secs(3))),
     }
 }
 
@@ -130,7 +130,7 @@ fn large_ballot() -> Ballot {
     Ballot { round, proposer: large_storage(0), incarnation: Incarnation::MAX }
 }
 
-fn longest_vouch() -> LeaseLength {
+fn longest_lease_length() -> LeaseLength {
     LeaseLength::clamped(LeaseLength::MAX)
 }
 
@@ -144,10 +144,10 @@ fn large_delta(kind: &Delta) -> Delta {
         Delta::Acquire { .. } => Delta::Acquire { lease, owner, request: u64::MAX },
         Delta::Release { .. } => Delta::Release { lease, owner, token },
         Delta::Leave(_) => Delta::Leave(large_subject()),
-        Delta::Seal(_) => Delta::Seal(large_voters()),
-        Delta::Unseal => Delta::Unseal,
-        Delta::Change => Delta::Change,
-        Delta::SetVouch(_) => Delta::SetVouch(longest_vouch()),
+        Delta::EnterJoint(_) => Delta::EnterJoint(large_voters()),
+        Delta::AbortJoint => Delta::AbortJoint,
+        Delta::LeaveJoint => Delta::LeaveJoint,
+        Delta::SetLeaseLength(_) => Delta::SetLeaseLength(longest_lease_length()),
     }
 }
 
@@ -169,12 +169,12 @@ fn large_register(kind: &RegisterMessage) -> RegisterMessage {
             RegisterMessage::Accept { ballot, delta: large_delta(delta) }
         }
         RegisterMessage::Accepted { .. } => RegisterMessage::Accepted { ballot },
-        RegisterMessage::Beaten { .. } => RegisterMessage::Beaten { ballot, promised: ballot },
+        RegisterMessage::Nack { .. } => RegisterMessage::Nack { ballot, promised: ballot },
     }
 }
 
 /// The longest request of this kind.
-fn large_wish(kind: &RequestKind) -> RequestKind {
+fn large_request(kind: &RequestKind) -> RequestKind {
     match kind {
         RequestKind::Acquire { .. } => RequestKind::Acquire { lease: long_name(0) },
         RequestKind::Release { .. } => {
@@ -185,8 +185,10 @@ fn large_wish(kind: &RequestKind) -> RequestKind {
             voters: large_table(|number| (long_name(number), ())),
             since: Epoch::MAX,
         },
-        RequestKind::SetVouch { .. } => RequestKind::SetVouch { length: longest_vouch() },
-        RequestKind::Unseal { .. } => RequestKind::Unseal { since: Epoch::MAX },
+        RequestKind::SetLeaseLength { .. } => {
+            RequestKind::SetLeaseLength { length: longest_lease_length() }
+        }
+        RequestKind::AbortJoint { .. } => RequestKind::AbortJoint { since: Epoch::MAX },
     }
 }
 
@@ -195,22 +197,27 @@ fn large_message(kind: &Message) -> Message {
     let (question, subject, opinion, epoch) =
         (u32::MAX, large_subject(), Opinion::Unsure, Epoch::MAX);
     match kind {
-        Message::Founding { .. } => Message::Founding {
-            founders: InitialVoters { voters: large_voters(), vouch_for: longest_vouch() },
+        Message::Bootstrap { .. } => Message::Bootstrap {
+            initial_voters: InitialVoters {
+                voters: large_voters(),
+                lease_length: longest_lease_length(),
+            },
             complete: true,
         },
-        Message::Misfounded { .. } => {
-            Message::Misfounded { names: large_table(|number| (long_name(number), ())) }
+        Message::BootstrapConflict { .. } => {
+            Message::BootstrapConflict { names: large_table(|number| (long_name(number), ())) }
         }
         Message::Register { message, .. } => {
             Message::Register { base: epoch, hash: u64::MAX, message: large_register(message) }
         }
-        Message::Ask { .. } => Message::Ask { question, subject },
+        Message::Query { .. } => Message::Query { question, subject },
         Message::Answer { .. } => Message::Answer { question, subject, opinion },
         Message::Certificate { .. } => Message::Certificate { subject, since: epoch },
-        Message::Inquire { .. } => Message::Inquire { question, subject },
-        Message::Testimony { .. } => Message::Testimony { question, opinion, silent_ms: u32::MAX },
-        Message::Sealed { .. } => Message::Sealed { epoch, certified: Some(epoch) },
+        Message::ObserverPoll { .. } => Message::ObserverPoll { question, subject },
+        Message::ObserverReply { .. } => {
+            Message::ObserverReply { question, opinion, silent_ms: u32::MAX }
+        }
+        Message::JointProgress { .. } => Message::JointProgress { epoch, certified: Some(epoch) },
         Message::Enlist => Message::Enlist,
         Message::Enlisted { .. } => Message::Enlisted { name: long_name(0) },
         Message::Fetch { .. } => {
@@ -226,8 +233,8 @@ fn large_message(kind: &Message) -> Message {
             at: u32::MAX,
             part: Bytes::of(&[255; DATAGRAM_MAX]),
         },
-        Message::Request { wish, .. } => {
-            Message::Request { owner: large_owner(), number: u64::MAX, wish: large_wish(wish) }
+        Message::Request { kind, .. } => {
+            Message::Request { owner: large_owner(), number: u64::MAX, kind: large_request(kind) }
         }
         Message::Denied { .. } => Message::Denied { number: u64::MAX, reason: Denial::Voters },
     }
@@ -240,7 +247,7 @@ fn the_largest_of_each_message_fits_into_one_datagram() {
         let name = messages::name(&message);
         let message = large_message(&message);
         assert_eq!(messages::name(&message).split('_').next(), name.split('_').next());
-        let large = Envelope { genesis: ClusterId(u64::MAX), from: large_storage(0), message };
+        let large = Envelope { cluster_id: ClusterId(u64::MAX), from: large_storage(0), message };
         let head = Head::Quorum(Box::new(large));
         // In a debug build, the encoder panics if something does not fit.
         let bytes = encode(&head, &[]);
@@ -256,13 +263,13 @@ fn large_view() -> View {
     let voters = large_voters;
     View {
         epoch,
-        genesis: ClusterId(u64::MAX),
-        electorate: VoterConfig { since: epoch, voters: voters(), next: Some(voters()) },
-        vouch_for: longest_vouch(),
-        gone: large_table(|number| {
+        cluster_id: ClusterId(u64::MAX),
+        voter_config: VoterConfig { since: epoch, voters: voters(), next: Some(voters()) },
+        lease_length: longest_lease_length(),
+        tombstones: large_table(|number| {
             (long_name(number), Tombstone { incarnation, cause: Cause::Left, epoch })
         }),
-        floor: Some(incarnation),
+        low_water_mark: Some(incarnation),
         suspended: large_table(|number| {
             (long_name(1000 + number), Suspension { incarnation, since: epoch })
         }),
@@ -276,21 +283,24 @@ fn large_view() -> View {
 fn a_view_at_all_its_limits_can_be_stored_and_passed_on() {
     let view = large_view();
     assert_eq!(
-        (view.gone.len(), view.suspended.len(), view.leases.len()),
-        (GONE_MAX, SUSPENDED_MAX, LEASES_MAX)
+        (view.tombstones.len(), view.suspended.len(), view.leases.len()),
+        (TOMBSTONES_MAX, SUSPENDED_MAX, LEASES_MAX)
     );
-    assert_eq!(view.electorate.voters.len(), VOTERS_MAX);
+    assert_eq!(view.voter_config.voters.len(), VOTERS_MAX);
     let whole = pack(&view);
     assert!(whole.len() < (1 << 18) / 3, "{}: see LEN_MAX of codec/pack.rs", whole.len());
     assert_eq!(unpack(&whole), Ok(view.clone()));
     let durable = Durable {
-        founders: Some(InitialVoters { voters: large_voters(), vouch_for: longest_vouch() }),
+        initial_voters: Some(InitialVoters {
+            voters: large_voters(),
+            lease_length: longest_lease_length(),
+        }),
         view: Some(Arc::new(view.clone())),
-        ballots: Ballots {
+        acceptor: Acceptor {
             promised: Some(large_ballot()),
             accepted: Some((large_ballot(), largest_delta())),
         },
-        vouch_for_max: Some(longest_vouch()),
+        lease_length_max: Some(longest_lease_length()),
     };
     assert_eq!(unpack(&pack(&durable)), Ok(durable));
     // The view can be sent in parts to a node that has none. One that names voters would refuse
@@ -302,7 +312,7 @@ fn a_view_at_all_its_limits_can_be_stored_and_passed_on() {
     for (number, part) in whole.chunks(Bytes::LEN_MAX).enumerate() {
         let at = (number * Bytes::LEN_MAX) as u32;
         let message = Message::Snapshot { epoch, hash, len, at, part: Bytes::of(part) };
-        let envelope = Envelope { genesis: view.genesis, from: fixture::storage(1), message };
+        let envelope = Envelope { cluster_id: view.cluster_id, from: fixture::storage(1), message };
         let datagram = sample::datagram(1, &Head::Quorum(Box::new(envelope)));
         node.handle_datagram(now, fixture::addr(1), &datagram);
     }
@@ -347,11 +357,11 @@ fn numbers_out_of_range_are_refused() {
         (Err(Reject::Range), Err(Reject::Range))
     );
     let owner = ("n1", [1_u8; 16], 1_u64, [1_u8; 16]);
-    let set_vouch =
+    let set_lease_length =
         |ms: u32| said_raw(&(kind("request_setvouch"), owner, 3_u64, (4_u32, ms))).map(|_| ());
-    assert_eq!((set_vouch(50), set_vouch(600_000)), (Ok(()), Ok(())));
+    assert_eq!((set_lease_length(50), set_lease_length(600_000)), (Ok(()), Ok(())));
     for ms in [0, 49, 600_001, u32::MAX] {
-        assert_eq!(set_vouch(ms), Err(Reject::Range), "{ms} ms");
+        assert_eq!(set_lease_length(ms), Err(Reject::Range), "{ms} ms");
     }
     // Unknown kinds of messages, register messages, deltas, requests, denials, and opinions.
     assert_eq!(said_raw(&200_u32), Err(Reject::Range));
@@ -373,13 +383,13 @@ fn tables_out_of_order_or_too_long_are_refused() {
     for bad in [&["b", "a"][..], &["a", "a"], &["a", "c", "b"], &ten] {
         assert_eq!(names(bad), Err(Reject::Range), "{bad:?}");
     }
-    let founders = |voters: &[([u8; 16], &str)]| {
+    let initial_voters = |voters: &[([u8; 16], &str)]| {
         said_raw(&(kind("founding"), (voters.to_vec(), 1000_u32), true)).map(|_| ())
     };
     let (one, two) = (([1; 16], "x"), ([2; 16], "x"));
-    assert_eq!(founders(&[one, two]), Ok(()));
+    assert_eq!(initial_voters(&[one, two]), Ok(()));
     for bad in [&[two, one][..], &[one, one]] {
-        assert_eq!(founders(bad), Err(Reject::Range));
+        assert_eq!(initial_voters(bad), Err(Reject::Range));
     }
     let suspend = |subjects: &[&str]| {
         let subjects: Vec<(&str, u64)> = subjects.iter().map(|name| (*name, 1)).collect();
@@ -470,7 +480,7 @@ fn noise_with_a_good_checksum_is_survived() {
 fn check_stored(bytes: &[u8], whole: &View) {
     if let Ok(view) = unpack::<View>(bytes) {
         assert_eq!(view == *whole, view.hash() == whole.hash());
-        assert!(view.gone.len() <= GONE_MAX && view.leases.len() <= LEASES_MAX);
+        assert!(view.tombstones.len() <= TOMBSTONES_MAX && view.leases.len() <= LEASES_MAX);
     }
 }
 
@@ -533,10 +543,10 @@ fn answer_to(node: &mut Node, incarnation: u64) -> Option<Head> {
 
 #[test]
 fn a_stranger_below_the_floor_is_told_where_that_is() {
-    let floor = full_view().floor.expect("it has one");
+    let floor = full_view().low_water_mark.expect("it has one");
     let mut later = fixture::node(Disk::Later);
     let refused = answer_to(&mut later, floor.get());
-    assert_eq!(refused, Some(Head::Refused(Refusal::BelowFloor { highest: floor })));
+    assert_eq!(refused, Some(Head::Refused(Refusal::BelowLowWaterMark { highest: floor })));
     assert!(matches!(answer_to(&mut later, floor.get() + 1), Some(Head::Welcome { .. })));
     // There is no low-water mark if no tombstone was ever dropped.
     let mut founded = fixture::node(Disk::Founded);
@@ -549,7 +559,7 @@ fn a_stranger_below_the_floor_is_told_where_that_is() {
 fn a_node_that_is_told_that_it_is_below_the_floor_says_so() {
     let mut node = fixture::node(Disk::None);
     let (from, to) = (fixture::instance(1), node.identity().instance_id().tag());
-    let reason = Refusal::BelowFloor { highest: Incarnation::new(7).expect("in range") };
+    let reason = Refusal::BelowLowWaterMark { highest: Incarnation::new(7).expect("in range") };
     let bytes = crate::frame::encoded(
         &config(),
         &Frame { from, to, reads: Minor::OURS, head: Head::Refused(reason) },

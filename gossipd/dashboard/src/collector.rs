@@ -116,7 +116,6 @@ impl Collector {
 
     /// Records an event or a status report of the node. `at` is the time since an origin that is
     /// the same for all calls.
-    #[doc(alias = "record")]
     pub fn hear(&mut self, at: Duration, report: &Report) {
         match report {
             Report::Members { members, .. } => {
@@ -191,8 +190,7 @@ impl Collector {
     /// # Errors
     ///
     /// [`Stopped`] if the node no longer runs.
-    #[doc(alias = "poll")]
-    pub async fn ask(&mut self, at: Duration, node: &Node) -> Result<(), Stopped> {
+    pub async fn poll(&mut self, at: Duration, node: &Node) -> Result<(), Stopped> {
         let mut members = node.members().await?;
         let all = members.len();
         if all > LISTED_MAX {

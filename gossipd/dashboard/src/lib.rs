@@ -29,7 +29,7 @@ mod timeline;
 pub use collector::Collector;
 pub use describe::clock_offset;
 pub use overview::{
-    ClockRow, DataSize, Matrix, MemberRow, Mood, News, Overview, Own, Sentence, State, Summary,
+    ClockRow, DataSize, Matrix, MemberRow, News, Overview, Own, Sentence, Severity, State, Summary,
     Views,
 };
 pub use phrase::Phrase;

@@ -183,7 +183,7 @@ pub struct ClockRow {
 #[non_exhaustive]
 pub struct Summary {
     /// The highest severity among the sentences.
-    pub mood: Mood,
+    pub mood: Severity,
     /// The sentences, most severe first. Never empty.
     pub sentences: Vec<Sentence>,
 }
@@ -191,8 +191,7 @@ pub struct Summary {
 /// The severity of a sentence.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize)]
 #[serde(rename_all = "snake_case")]
-#[doc(alias = "Severity")]
-pub enum Mood {
+pub enum Severity {
     /// Nothing is wrong.
     Well,
     /// An operator should take a look.

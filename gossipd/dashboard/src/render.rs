@@ -18,7 +18,6 @@ const CLOCKS_MAX: usize = 24;
 
 impl Collector {
     /// The overview at `now`.
-    #[doc(alias = "overview")]
     pub fn picture(&self, now: Duration) -> Overview {
         let members = self.rows(now);
         // Leave out pinned names that are neither members nor recently ended.

@@ -6,20 +6,20 @@ use gossip::NodeId;
 use gossip::report::{QuorumStatus, Storage, VoterCondition};
 
 use crate::collector::Collector;
-use crate::overview::{Mood, Sentence, State, Summary};
+use crate::overview::{Sentence, Severity, State, Summary};
 use crate::phrase::Phrase;
 use crate::timeline::seconds;
 
 #[derive(Debug, Default)]
-struct Writer(Vec<(Mood, Sentence)>);
+struct Writer(Vec<(Severity, Sentence)>);
 
 impl Writer {
-    fn push(&mut self, mood: Mood, text: Phrase) {
+    fn push(&mut self, mood: Severity, text: Phrase) {
         self.0.push((mood, Sentence { text, at: None }));
     }
 
     /// Adds a sentence about `nodes`, if there are any, with the singular or the plural predicate.
-    fn about(&mut self, mood: Mood, nodes: &[&NodeId], singular: &str, plural: &str) {
+    fn about(&mut self, mood: Severity, nodes: &[&NodeId], singular: &str, plural: &str) {
         if !nodes.is_empty() {
             self.push(
                 mood,
@@ -48,22 +48,27 @@ impl Summary {
         let in_state = |state: State| -> Vec<&NodeId> {
             members.iter().filter(|(_, of, ..)| *of == state).map(|(node, ..)| *node).collect()
         };
-        writer.about(Mood::Uneasy, &in_state(State::Suspended), " is suspended", " are suspended");
+        writer.about(
+            Severity::Uneasy,
+            &in_state(State::Suspended),
+            " is suspended",
+            " are suspended",
+        );
         match members.iter().find(|(_, state, ..)| *state == State::Suspected) {
             Some((node, _, by @ 1.., _)) if in_state(State::Suspected).len() == 1 => {
                 let by = if *by == 1 { "one member".to_owned() } else { format!("{by} members") };
                 let text = Phrase::default().name(node).say(&format!(" is suspected by {by}"));
-                writer.push(Mood::Uneasy, text);
+                writer.push(Severity::Uneasy, text);
             }
             _ => writer.about(
-                Mood::Uneasy,
+                Severity::Uneasy,
                 &in_state(State::Suspected),
                 " is suspected",
                 " are suspected",
             ),
         }
         for (state, mood, verb) in
-            [(State::Dead, Mood::Uneasy, " died"), (State::Left, Mood::Well, " left")]
+            [(State::Dead, Severity::Uneasy, " died"), (State::Left, Severity::Well, " left")]
         {
             writer.about(mood, &in_state(state), verb, verb);
             let ends = members.iter().filter(|(_, of, ..)| *of == state).filter_map(|(.., at)| *at);
@@ -72,24 +77,24 @@ impl Summary {
             }
         }
         writer.about(
-            Mood::Well,
+            Severity::Well,
             &in_state(State::Pausing),
             " has announced a pause",
             " have announced a pause",
         );
         writer.about(
-            Mood::Well,
+            Severity::Well,
             &in_state(State::Undecided),
             " has no verdict yet",
             " have no verdict yet",
         );
         let wrong: Vec<&NodeId> = collector.wrong_clocks.iter().collect();
-        writer.about(Mood::Uneasy, &wrong, " has a wrong clock", " have wrong clocks");
+        writer.about(Severity::Uneasy, &wrong, " has a wrong clock", " have wrong clocks");
         let well = others + in_state(State::Alive).len() + in_state(State::Heard).len();
-        writer.push(Mood::Well, Phrase::default().say(&count_well(well, writer.0.is_empty())));
+        writer.push(Severity::Well, Phrase::default().say(&count_well(well, writer.0.is_empty())));
         // The sort is stable, so sentences of equal severity keep this order.
         writer.0.sort_by_key(|(mood, _)| std::cmp::Reverse(*mood));
-        let mood = writer.0.first().map_or(Mood::Well, |(mood, _)| *mood);
+        let mood = writer.0.first().map_or(Severity::Well, |(mood, _)| *mood);
         Self { mood, sentences: writer.0.into_iter().map(|(_, sentence)| sentence).collect() }
     }
 }
@@ -108,22 +113,22 @@ fn count_well(well: usize, all: bool) -> String {
 fn own_problems(writer: &mut Writer, collector: &Collector) {
     let own = || Phrase::default().name(&collector.own);
     if collector.stopped {
-        writer.push(Mood::Bad, own().say(" has stopped, so this page is out of date"));
+        writer.push(Severity::Bad, own().say(" has stopped, so this page is out of date"));
     }
     match collector.standing {
         Some(QuorumStatus::Isolated) => {
             writer.push(
-                Mood::Bad,
+                Severity::Bad,
                 own().say(" has lost the majority of the voters: it cannot hold leases"),
             );
         }
         Some(QuorumStatus::Evicted) => {
-            writer.push(Mood::Bad, own().say(" was declared dead: it cannot hold leases"));
+            writer.push(Severity::Bad, own().say(" was declared dead: it cannot hold leases"));
         }
         _ => {}
     }
     if collector.storage == Some(Storage::Failed) {
-        writer.push(Mood::Bad, own().say(" has a failing disk: free some space or replace it"));
+        writer.push(Severity::Bad, own().say(" has a failing disk: free some space or replace it"));
     }
 }
 
@@ -140,7 +145,7 @@ fn store_problems(writer: &mut Writer, collector: &Collector) {
         let text = Phrase::default()
             .name(&collector.own)
             .say(&format!(" cannot use the store{outlook}: {error}"));
-        writer.push(Mood::Bad, text);
+        writer.push(Severity::Bad, text);
     }
     if let Some(takeover) = &store.takeover {
         let cause = if takeover.record_lost {
@@ -152,7 +157,7 @@ fn store_problems(writer: &mut Writer, collector: &Collector) {
             Some(left) => format!(", so a member takes over in {} s", left.as_secs()),
             None => ", and waits for an operator to order a takeover".to_owned(),
         };
-        writer.push(Mood::Bad, Phrase::default().name(&takeover.by).say(cause).say(&outlook));
+        writer.push(Severity::Bad, Phrase::default().name(&takeover.by).say(cause).say(&outlook));
     }
 }
 
@@ -162,7 +167,7 @@ fn voter_problems(writer: &mut Writer, collector: &Collector) {
         match &collector.founders_missing[..] {
             [] if collector.view.is_none() => {
                 writer.push(
-                    Mood::Well,
+                    Severity::Well,
                     Phrase::default().say("there are no voters, so there are no verdicts"),
                 );
             }
@@ -170,7 +175,7 @@ fn voter_problems(writer: &mut Writer, collector: &Collector) {
             missing => {
                 let text = Phrase::default().say("nothing can be decided until ").names(missing);
                 writer.push(
-                    Mood::Uneasy,
+                    Severity::Uneasy,
                     text.say(if missing.len() == 1 { " has started" } else { " have started" }),
                 );
             }
@@ -186,22 +191,24 @@ fn voter_problems(writer: &mut Writer, collector: &Collector) {
     let text = Phrase::default();
     if votes.lost {
         writer.push(
-            Mood::Bad,
+            Severity::Bad,
             text.say(
                 "nothing can be decided any more: a majority of the voters have lost their storage",
             ),
         );
     } else if votes.may_fail.is_none() && collector.store.is_some() {
-        writer
-            .push(Mood::Bad, text.say("nothing can be decided, since too few voters are healthy"));
+        writer.push(
+            Severity::Bad,
+            text.say("nothing can be decided, since too few voters are healthy"),
+        );
     } else if votes.may_fail.is_none() {
         let text = text
             .say("nothing can be decided, since too few voters are healthy: bring back ")
             .names(&unhealthy);
-        writer.push(Mood::Bad, text);
+        writer.push(Severity::Bad, text);
     } else if votes.may_fail == Some(0) && !unhealthy.is_empty() {
         writer.push(
-            Mood::Uneasy,
+            Severity::Uneasy,
             text.say("no other voter may fail before ").names(&unhealthy).say(
                 if unhealthy.len() == 1 { " is back or replaced" } else { " are back or replaced" },
             ),

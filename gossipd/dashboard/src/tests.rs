@@ -5,7 +5,7 @@ use std::time::Duration;
 use gossip::NodeId;
 use gossip::report::{Line, Verdict};
 
-use crate::{Collector, Mood, Overview, State};
+use crate::{Collector, Overview, Severity, State};
 
 /// The collector of `n1` after these lines.
 fn collector(lines: &[&str]) -> Collector {
@@ -54,7 +54,7 @@ fn a_dead_node_stays_listed_and_is_in_the_headline() {
     assert_eq!(headline(&overview), "web-2 died. 2 members are healthy");
     assert_eq!(
         (overview.summary.mood, overview.summary.sentences[0].at),
-        (Mood::Uneasy, Some(6.0))
+        (Severity::Uneasy, Some(6.0))
     );
     let first = &overview.members[0];
     assert_eq!((first.node.as_str(), first.state, first.addr), ("web-2", State::Dead, None));
@@ -122,7 +122,7 @@ fn the_most_severe_problem_comes_first() {
         r#"{"t":2.0,"event":"standing","node":"n1","standing":"isolated"}"#,
     ]);
     let overview = collector.picture(Duration::from_secs(3));
-    assert_eq!(overview.summary.mood, Mood::Bad);
+    assert_eq!(overview.summary.mood, Severity::Bad);
     assert_eq!(
         headline(&overview),
         "n1 has lost the majority of the voters: it cannot hold leases. nothing can be decided, \

@@ -73,7 +73,7 @@ impl From<gossip::lease::Holder> for Holder {
         Self {
             node: holder.identity.id,
             token: holder.token,
-            genesis: holder.genesis.to_string(),
+            genesis: holder.cluster_id.to_string(),
             addr,
             metadata,
         }

@@ -149,7 +149,7 @@ mod tests {
         let about = About {
             node: NodeId::new("<b>db</b>\u{202e}").expect("a name"),
             verdict: Verdict::Dead,
-            epoch: Some(Epoch::GENESIS),
+            epoch: Some(Epoch::FIRST),
             incarnation: None,
             addr: None,
             status: None,

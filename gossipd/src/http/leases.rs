@@ -31,7 +31,7 @@ pub(super) async fn leases(ToRead(agent): ToRead) -> Result<Json<Leases>, Proble
     };
     let leases = view.leases.keys().filter_map(|name| describe(&agent, &view, name)).collect();
     agent.client_leases().refuse_if_handing_over()?;
-    Ok(Json(Leases { leases, length: Some(view.vouch_for.get().as_secs_f64()), awaited_here }))
+    Ok(Json(Leases { leases, length: Some(view.lease_length.get().as_secs_f64()), awaited_here }))
 }
 
 /// The parameters for reading a lease.
@@ -71,7 +71,7 @@ fn describe(agent: &Agent, view: &View, name: &LeaseName) -> Option<Lease> {
         lease: name.clone(),
         owner: grant.owner.id.clone(),
         token: grant.token,
-        genesis: view.genesis.to_string(),
+        genesis: view.cluster_id.to_string(),
         held_here: good_for.is_some(),
         good_for,
         recalled,

@@ -94,7 +94,7 @@ impl Overviews {
         loop {
             let began = Instant::now();
             let now = agent.started().elapsed();
-            collector.ask(now, node).await?;
+            collector.poll(now, node).await?;
             let interval = (INTERVAL_PER_COST * began.elapsed()).max(IDLE_INTERVAL);
             let mut overview = collector.picture(now);
             overview.next_in = interval.as_secs_f64();

@@ -42,7 +42,8 @@ pub(super) async fn own(ToRead(agent): ToRead) -> Result<Json<Own>, Problem> {
     }))
 }
 
-/// Whether the host no longer has the IP address of a bound socket, which itself shows no sign of that.
+/// Whether the host no longer has the IP address of a bound socket, which itself shows no sign of
+/// that.
 fn is_lost(mut bound: std::net::SocketAddr) -> bool {
     bound.set_port(0);
     std::net::UdpSocket::bind(bound)
@@ -76,7 +77,7 @@ pub(super) async fn has_quorum(agent: &Agent) -> Result<bool, Stopped> {
     let Some(votes) = agent.node().voter_health().await? else { return Ok(false) };
     let may = match agent.node().quorum_status() {
         QuorumStatus::Unvoted => {
-            !votes.voters.contains(&(agent.node().id().clone(), VoterCondition::Well))
+            !votes.voters.contains(&(agent.node().id().clone(), VoterCondition::Healthy))
         }
         standing => standing == QuorumStatus::InQuorum,
     };

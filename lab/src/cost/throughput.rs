@@ -10,8 +10,8 @@ use clap::Parser;
 use gossip::core::DATAGRAM_MAX;
 use gossip::member::{BootId, StorageId, Version};
 use gossip::wire::{
-    Count, Encoder, Head, Heartbeat, HeartbeatInterval, History, Item, Micros, More, QuorumStatus,
-    Tag,
+    ClusterIdItem, Count, Encoder, Extension, Head, Heartbeat, HeartbeatInterval, Item, Micros,
+    QuorumStatus, Tag,
 };
 use gossip::{Config, Identity, Incarnation, Metadata, Node, NodeId, Record, Status};
 use rand::rngs::SmallRng;
@@ -155,7 +155,7 @@ impl Sender {
                     interval: HeartbeatInterval::clamped(INTERVAL),
                     ack: None,
                     ack_lag: u16::MAX,
-                    standing: QuorumStatus::Unvoted,
+                    quorum_status: QuorumStatus::Unvoted,
                     epoch: None,
                     returning: false,
                     voucher: None,
@@ -186,7 +186,10 @@ impl Sender {
                 metadata,
             };
             encoder.push(&Item::Record(record.into()));
-            encoder.push(&Item::More(More::History(History { genesis: None, unknown: false })));
+            encoder.push(&Item::Extension(Extension::ClusterId(ClusterIdItem {
+                cluster_id: None,
+                unknown: false,
+            })));
         }
         let len = encoder.finish();
         Ok((buf, len))

@@ -8,7 +8,7 @@ use gossip::core::quorum::{
     Cause, Delta, Durable, Epoch, Grant, InitialVoters, LeaseLength, Subjects, Suspension,
     Tombstone, View, Voters,
 };
-use gossip::core::register::Ballots;
+use gossip::core::register::Acceptor;
 use gossip::core::{Node, Now, Setup};
 use gossip::member::{BootId, StorageId, Version};
 use gossip::wire::{Ballot, InstanceId, Round};
@@ -29,7 +29,7 @@ pub fn config() -> Config {
         .full_mesh_max(4)
         .rings(2)
         .voters((0..VOTERS).map(name))
-        .lease(founders().vouch_for.get())
+        .lease(initial_voters().lease_length.get())
         .build()
         .expect("valid")
 }
@@ -71,14 +71,14 @@ pub fn instance(number: u8) -> InstanceId {
 pub const VOTERS: u8 = 3;
 
 /// The initial voters.
-pub fn founders() -> InitialVoters {
+pub fn initial_voters() -> InitialVoters {
     let voters = voters(0..VOTERS);
-    InitialVoters { voters, vouch_for: LeaseLength::clamped(Duration::from_secs(1)) }
+    InitialVoters { voters, lease_length: LeaseLength::clamped(Duration::from_secs(1)) }
 }
 
 /// The first view of the cluster.
 pub fn view() -> View {
-    founders().view()
+    initial_voters().view()
 }
 
 /// The stored state with which the node under test starts.
@@ -102,15 +102,15 @@ impl Disk {
 
     fn durable(self) -> Durable {
         let founded = |view| Durable {
-            founders: Some(founders()),
+            initial_voters: Some(initial_voters()),
             view: Some(Arc::new(view)),
-            ballots: Ballots::default(),
-            vouch_for_max: Some(founders().vouch_for),
+            acceptor: Acceptor::default(),
+            lease_length_max: Some(initial_voters().lease_length),
         };
         match self {
             Self::None | Self::New => Durable::default(),
             Self::Founded => founded(view()),
-            Self::Later => Durable { ballots: ballots(), ..founded(later_view()) },
+            Self::Later => Durable { acceptor: ballots(), ..founded(later_view()) },
         }
     }
 }
@@ -143,24 +143,26 @@ pub fn later_view() -> View {
     let mut view = view();
     let incarnation = Incarnation::FIRST.next();
     view.epoch = Epoch::try_from(300).expect("in range");
-    view.electorate.since = Epoch::try_from(290).expect("in range");
-    view.electorate.next = Some(voters(1..5));
+    view.voter_config.since = Epoch::try_from(290).expect("in range");
+    view.voter_config.next = Some(voters(1..5));
     for (number, cause) in [(5, Cause::Dead), (6, Cause::Left)] {
         assert!(
-            view.gone
-                .insert(id(number), Tombstone { incarnation, cause, epoch: Epoch::GENESIS.next() })
+            view.tombstones
+                .insert(id(number), Tombstone { incarnation, cause, epoch: Epoch::FIRST.next() })
         );
     }
-    view.floor = Some(Incarnation::FIRST);
-    assert!(view.suspended.insert(id(7), Suspension { incarnation, since: view.electorate.since }));
-    let grant = Grant { owner: owner(), request: 3, token: Epoch::GENESIS.next() };
+    view.low_water_mark = Some(Incarnation::FIRST);
+    assert!(
+        view.suspended.insert(id(7), Suspension { incarnation, since: view.voter_config.since })
+    );
+    let grant = Grant { owner: owner(), request: 3, token: Epoch::FIRST.next() };
     assert!(view.leases.insert(id(1), grant));
     view
 }
 
 /// Acceptor state with a promise and an accepted value for the view after that one.
-pub fn ballots() -> Ballots {
-    Ballots { promised: Some(ballot(2)), accepted: Some((ballot(2), Delta::Suspend(subjects()))) }
+pub fn ballots() -> Acceptor {
+    Acceptor { promised: Some(ballot(2)), accepted: Some((ballot(2), Delta::Suspend(subjects()))) }
 }
 
 pub fn voters(numbers: impl Iterator<Item = u8>) -> Voters {

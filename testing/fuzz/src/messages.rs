@@ -23,7 +23,7 @@ pub fn messages() -> impl Iterator<Item = Message> {
 
 /// The envelope in which the node `from` sends the message, with the fixture's cluster id.
 pub fn envelope(from: u8, message: Message) -> Envelope {
-    Envelope { genesis: fixture::founders().id(), from: storage(from), message }
+    Envelope { cluster_id: fixture::initial_voters().id(), from: storage(from), message }
 }
 
 /// The message's kind, as a file name.
@@ -33,7 +33,7 @@ pub fn name(message: &Message) -> String {
             format!("_accept_{}", variant_name(delta))
         }
         Message::Register { message, .. } => format!("_{}", variant_name(message)),
-        Message::Request { wish, .. } => format!("_{}", variant_name(wish)),
+        Message::Request { kind, .. } => format!("_{}", variant_name(kind)),
         Message::Denied { reason, .. } => format!("_{}", variant_name(reason)),
         _ => String::new(),
     };
@@ -47,33 +47,34 @@ pub fn variant_name(value: &impl Debug) -> String {
 }
 
 pub fn first() -> Message {
-    Message::Founding { founders: fixture::founders(), complete: true }
+    Message::Bootstrap { initial_voters: fixture::initial_voters(), complete: true }
 }
 
 pub fn after(message: &Message) -> Option<Message> {
     let (question, subject) = (7, subject(5));
     let view = fixture::view();
     Some(match message {
-        Message::Founding { .. } => Message::Misfounded { names: names() },
-        Message::Misfounded { .. } => registered(RegisterMessage::Prepare { ballot: ballot(2) }),
+        Message::Bootstrap { .. } => Message::BootstrapConflict { names: names() },
+        Message::BootstrapConflict { .. } => {
+            registered(RegisterMessage::Prepare { ballot: ballot(2) })
+        }
         Message::Register { message, .. } => {
-            after_register(message).map_or(Message::Ask { question, subject }, registered)
+            after_register(message).map_or(Message::Query { question, subject }, registered)
         }
-        Message::Ask { .. } => Message::Answer { question, subject, opinion: Opinion::Suspect },
-        Message::Answer { .. } => Message::Certificate { subject, since: Epoch::GENESIS.next() },
-        Message::Certificate { .. } => Message::Inquire { question, subject },
-        Message::Inquire { .. } => {
-            Message::Testimony { question, opinion: Opinion::Trust, silent_ms: 0 }
+        Message::Query { .. } => Message::Answer { question, subject, opinion: Opinion::Suspect },
+        Message::Answer { .. } => Message::Certificate { subject, since: Epoch::FIRST.next() },
+        Message::Certificate { .. } => Message::ObserverPoll { question, subject },
+        Message::ObserverPoll { .. } => {
+            Message::ObserverReply { question, opinion: Opinion::Trust, silent_ms: 0 }
         }
-        Message::Testimony { .. } => {
-            Message::Sealed { epoch: view.epoch, certified: Some(view.electorate.since) }
+        Message::ObserverReply { .. } => {
+            Message::JointProgress { epoch: view.epoch, certified: Some(view.voter_config.since) }
         }
-        Message::Sealed { .. } => Message::Enlist,
+        Message::JointProgress { .. } => Message::Enlist,
         Message::Enlist => Message::Enlisted { name: id(4) },
-        Message::Enlisted { .. } => Message::Fetch {
-            after: Some(Epoch::GENESIS),
-            snapshot: Some((Epoch::GENESIS.next(), 3)),
-        },
+        Message::Enlisted { .. } => {
+            Message::Fetch { after: Some(Epoch::FIRST), snapshot: Some((Epoch::FIRST.next(), 3)) }
+        }
         Message::Fetch { .. } => {
             Message::Decided { epoch: view.epoch.next(), before: view.hash(), delta: first_delta() }
         }
@@ -83,8 +84,8 @@ pub fn after(message: &Message) -> Option<Message> {
             Message::Snapshot { epoch: view.epoch, hash: view.hash(), len, at: 0, part }
         }
         Message::Snapshot { .. } => requested(RequestKind::Acquire { lease: id(1) }),
-        Message::Request { wish, .. } => match after_request_kind(wish) {
-            Some(wish) => requested(wish),
+        Message::Request { kind, .. } => match after_request_kind(kind) {
+            Some(kind) => requested(kind),
             None => Message::Denied { number: 3, reason: Denial::Full },
         },
         Message::Denied { number, reason } => {
@@ -105,9 +106,9 @@ pub fn after_register(message: &RegisterMessage) -> Option<RegisterMessage> {
             None => RegisterMessage::Accepted { ballot },
         },
         RegisterMessage::Accepted { .. } => {
-            RegisterMessage::Beaten { ballot, promised: fixture::ballot(2) }
+            RegisterMessage::Nack { ballot, promised: fixture::ballot(2) }
         }
-        RegisterMessage::Beaten { .. } => return None,
+        RegisterMessage::Nack { .. } => return None,
     })
 }
 
@@ -116,40 +117,40 @@ pub fn first_delta() -> Delta {
 }
 
 pub fn after_delta(delta: &Delta) -> Option<Delta> {
-    let (lease, owner, token) = (id(1), owner(), Epoch::GENESIS.next());
+    let (lease, owner, token) = (id(1), owner(), Epoch::FIRST.next());
     Some(match delta {
         Delta::Suspend(_) => Delta::Restore(subject(5)),
         Delta::Restore(_) => Delta::Evict(subjects()),
         Delta::Evict(_) => Delta::Acquire { lease, owner, request: 3 },
         Delta::Acquire { .. } => Delta::Release { lease, owner, token },
         Delta::Release { .. } => Delta::Leave(subject(6)),
-        Delta::Leave(_) => Delta::Seal(voters(1..5)),
-        Delta::Seal(_) => Delta::Unseal,
-        Delta::Unseal => Delta::Change,
-        Delta::Change => Delta::SetVouch(LeaseLength::clamped(Duration::from_secs(2))),
-        Delta::SetVouch(_) => return None,
+        Delta::Leave(_) => Delta::EnterJoint(voters(1..5)),
+        Delta::EnterJoint(_) => Delta::AbortJoint,
+        Delta::AbortJoint => Delta::LeaveJoint,
+        Delta::LeaveJoint => Delta::SetLeaseLength(LeaseLength::clamped(Duration::from_secs(2))),
+        Delta::SetLeaseLength(_) => return None,
     })
 }
 
-pub fn after_request_kind(wish: &RequestKind) -> Option<RequestKind> {
-    Some(match wish {
+pub fn after_request_kind(kind: &RequestKind) -> Option<RequestKind> {
+    Some(match kind {
         RequestKind::Acquire { lease } => {
-            RequestKind::Release { lease: lease.clone(), token: Epoch::GENESIS.next() }
+            RequestKind::Release { lease: lease.clone(), token: Epoch::FIRST.next() }
         }
         RequestKind::Release { .. } => RequestKind::Leave,
-        RequestKind::Leave => RequestKind::Change { voters: names(), since: Epoch::GENESIS },
+        RequestKind::Leave => RequestKind::Change { voters: names(), since: Epoch::FIRST },
         RequestKind::Change { .. } => {
-            RequestKind::SetVouch { length: LeaseLength::clamped(Duration::from_secs(2)) }
+            RequestKind::SetLeaseLength { length: LeaseLength::clamped(Duration::from_secs(2)) }
         }
-        RequestKind::SetVouch { .. } => RequestKind::Unseal { since: Epoch::GENESIS },
-        RequestKind::Unseal { .. } => return None,
+        RequestKind::SetLeaseLength { .. } => RequestKind::AbortJoint { since: Epoch::FIRST },
+        RequestKind::AbortJoint { .. } => return None,
     })
 }
 
 pub fn after_denial(reason: Denial) -> Option<Denial> {
     match reason {
-        Denial::Full => Some(Denial::EarlierLife),
-        Denial::EarlierLife => Some(Denial::Voters),
+        Denial::Full => Some(Denial::EarlierIncarnation),
+        Denial::EarlierIncarnation => Some(Denial::Voters),
         Denial::Voters => Some(Denial::Unchanged),
         Denial::Unchanged => Some(Denial::Overtaken),
         Denial::Overtaken => Some(Denial::Lapsed),
@@ -163,8 +164,8 @@ pub fn registered(message: RegisterMessage) -> Message {
     Message::Register { base: view.epoch, hash: view.hash(), message }
 }
 
-pub fn requested(wish: RequestKind) -> Message {
-    Message::Request { owner: owner(), number: 3, wish }
+pub fn requested(kind: RequestKind) -> Message {
+    Message::Request { owner: owner(), number: 3, kind }
 }
 
 fn subject(number: u8) -> Subject {

@@ -80,7 +80,7 @@ pub fn sample() -> Record {
     let mut record = written(1, Some(Record::default().encode()));
     (claim.id, claim.record_lost) = (7, false);
     let view = super::fixture::later_view();
-    record.decisions = vec![(0x0123_4567_89ab_cdef, gossip::core::quorum::Delta::Unseal)];
+    record.decisions = vec![(0x0123_4567_89ab_cdef, gossip::core::quorum::Delta::AbortJoint)];
     // The golden bytes have this value.
     record.last_takeover = gossip::lease::Epoch::try_from(1).expect("in range");
     (record.view, record.claim) = (Some(view.into()), Some(claim));

@@ -49,13 +49,13 @@ pub fn datagram(from: u8, head: &Head) -> Vec<u8> {
 /// From node 1: failure reports about node 2 and their refutation, a batch, and a decision with
 /// more than eight subjects.
 pub fn mass_failure() -> [(&'static str, Vec<u8>); 3] {
-    use gossip::wire::{Level, More, pack, unpack};
+    use gossip::wire::{Extension, Level, pack, unpack};
 
     let write = |head: &Head, list: Option<(u16, Vec<u8>)>| {
         let (config, mut buf) = (config(), [0; DATAGRAM_MAX]);
         let mut encoder = Encoder::new(&config, &mut buf, instance(1), instance(0).tag(), head);
-        let more = list.and_then(|list| unpack::<More>(&pack(&list)).ok());
-        assert!(more.is_none_or(|more| encoder.push(&Item::More(more))));
+        let more = list.and_then(|list| unpack::<Extension>(&pack(&list)).ok());
+        assert!(more.is_none_or(|more| encoder.push(&Item::Extension(more))));
         let len = encoder.finish();
         buf[..len].to_vec()
     };
@@ -65,10 +65,11 @@ pub fn mass_failure() -> [(&'static str, Vec<u8>); 3] {
         id: record(2).identity.id.clone(),
         incarnation: record(2).identity.incarnation,
     };
-    let ask = Message::Ask { question: 1, subject };
+    let ask = Message::Query { question: 1, subject };
     let subjects: Vec<(String, u64)> = (10..30).map(|number| (format!("n{number}"), 1)).collect();
-    let large = unpack(&pack(&(0_u32, subjects))).unwrap_or(gossip::core::quorum::Delta::Unseal);
-    let decided = Message::Decided { epoch: Epoch::GENESIS.next(), before: 0, delta: large };
+    let large =
+        unpack(&pack(&(0_u32, subjects))).unwrap_or(gossip::core::quorum::Delta::AbortJoint);
+    let decided = Message::Decided { epoch: Epoch::FIRST.next(), before: 0, delta: large };
     [
         ("failure_reports", write(&Head::Delta, Some((10, pack(&reports))))),
         ("batch", write(&quorum_head(ask.clone()), Some((11, pack(&[&ask, &ask]))))),
@@ -81,7 +82,7 @@ pub fn exit_notice() -> Vec<u8> {
     let notice = gossip::wire::ExitNotice::new(record(1).identity.clone(), true);
     let (config, mut buf) = (config(), [0; DATAGRAM_MAX]);
     let mut encoder = Encoder::new(&config, &mut buf, instance(9), Tag::default(), &Head::Delta);
-    assert!(encoder.push(&Item::More(gossip::wire::More::Exit(Box::new(notice)))));
+    assert!(encoder.push(&Item::Extension(gossip::wire::Extension::Exit(Box::new(notice)))));
     let len = encoder.finish();
     buf[..len].to_vec()
 }
@@ -93,19 +94,19 @@ fn first() -> Head {
         interval: HeartbeatInterval::clamped(Duration::from_millis(100)),
         ack: Some(Ack { seq: Count::clamped(1), held: 1234 }),
         ack_lag: 2,
-        standing: QuorumStatus::InQuorum,
+        quorum_status: QuorumStatus::InQuorum,
         returning: false,
-        epoch: Some(Epoch::GENESIS),
+        epoch: Some(Epoch::FIRST),
         voucher: Some(Voucher {
             bond: Key(1),
-            electorate: Epoch::GENESIS,
-            length: fixture::founders().vouch_for,
+            voter_config: Epoch::FIRST,
+            length: fixture::initial_voters().lease_length,
         }),
         survey: Some(Survey {
             digest: Tag(6),
             wall: Some(1_700_000_000_000_000),
             contact: Some(Contact {
-                electorate: Epoch::GENESIS,
+                voter_config: Epoch::FIRST,
                 ages: [Age::at_least(Some(Duration::from_millis(250)), Duration::from_millis(100));
                     9],
             }),
@@ -134,7 +135,7 @@ fn after(head: &Head) -> (Vec<Item>, Option<Head>) {
         Head::Who => (Vec::new(), Head::Probe { nonce, target: key(2) }),
         Head::Probe { .. } => (Vec::new(), Head::Ping { nonce, origin: key(2) }),
         Head::Ping { .. } => (Vec::new(), Head::Pong { nonce, origin: key(2) }),
-        Head::Pong { .. } => (Vec::new(), Head::Alive { nonce, life: instance(2) }),
+        Head::Pong { .. } => (Vec::new(), Head::Alive { nonce, instance_id: instance(2) }),
         Head::Alive { .. } => (
             Vec::new(),
             Head::Summary { bucket: Some(Bucket::of(63)), sums: Sums::from_fn(|i| i as u32) },
@@ -191,10 +192,10 @@ fn stamp(number: u8) -> Stamp {
 }
 
 /// The datagram in which node `from` sends this head and one extension item to node 0.
-pub fn extended(from: u8, head: &Head, more: gossip::wire::More) -> Vec<u8> {
+pub fn extended(from: u8, head: &Head, more: gossip::wire::Extension) -> Vec<u8> {
     let (config, mut buf) = (config(), [0; DATAGRAM_MAX]);
     let mut encoder = Encoder::new(&config, &mut buf, instance(from), instance(0).tag(), head);
-    assert!(encoder.push(&Item::More(more)));
+    assert!(encoder.push(&Item::Extension(more)));
     let len = encoder.finish();
     buf[..len].to_vec()
 }

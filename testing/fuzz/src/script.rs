@@ -26,10 +26,10 @@ const MEMORY_MAX: u64 = 8 << 20;
 const LOAD_MAX: Load = Load {
     outputs: 4096,
     adopted: 64,
-    cases: 128,
-    inquiries: 64,
+    rounds: 128,
+    polls: 64,
     requests: 256,
-    steps: 64,
+    decisions: 64,
     snapshots: 1 << 18,
 };
 /// How many datagrams may wait to be sent.
@@ -254,9 +254,9 @@ impl Driver {
                 self.newest = Some(newest.after(&delta).unwrap_or_else(|_| newest.clone()));
                 Message::Decided { epoch: newest.epoch.next(), before: newest.hash(), delta }
             }
-            Message::Sealed { certified, .. } => Message::Sealed {
+            Message::JointProgress { certified, .. } => Message::JointProgress {
                 epoch: stored.epoch,
-                certified: certified.map(|_| stored.electorate.since),
+                certified: certified.map(|_| stored.voter_config.since),
             },
             Message::Certificate { subject, since } => {
                 let suspension = stored.suspended.get(&subject.id);
@@ -289,9 +289,9 @@ impl Driver {
         assert!(members <= MEMBERS_MAX, "{members} members");
         let (load, max) = (self.node.quorum().load(), LOAD_MAX);
         assert!(load.outputs <= max.outputs && load.adopted <= max.adopted, "{load:?}");
-        assert!(load.cases <= max.cases && load.inquiries <= max.inquiries, "{load:?}");
+        assert!(load.rounds <= max.rounds && load.polls <= max.polls, "{load:?}");
         assert!(load.requests <= max.requests, "{load:?}");
-        assert!(load.steps <= max.steps && load.snapshots <= max.snapshots, "{load:?}");
+        assert!(load.decisions <= max.decisions && load.snapshots <= max.snapshots, "{load:?}");
     }
 }
 

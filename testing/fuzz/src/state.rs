@@ -7,8 +7,8 @@ use super::{fixture, sample};
 
 /// The run of node 1: the hash of its boot id.
 const RUN: u64 = 0xd3c7_0126_a156_cc12;
-/// The kind of item that [`More`](gossip::wire::More) is, and the kinds of `More` for a pull, a
-/// piece and a cookie.
+/// The kind of item that [`Extension`](gossip::wire::Extension) is, and the kinds of `Extension`
+/// for a pull, a piece and a cookie.
 const MORE: u8 = 5;
 const PULL: u8 = 19;
 const PIECE: u8 = 21;

@@ -46,8 +46,8 @@ fn in_releases(name: &str) -> Vec<PathBuf> {
     paths
 }
 
-/// The files in this list of all releases: the name, the bytes, and what the JSON file beside it says
-/// about them.
+/// The files in this list of all releases: the name, the bytes, and what the JSON file beside it
+/// says about them.
 fn with_values(list: &str) -> Vec<(String, Vec<u8>, Value)> {
     let mut found = Vec::new();
     for path in in_releases(list) {
@@ -202,15 +202,15 @@ fn gates_remember_the_highest_token() {
         for (name, bytes) in files(&gates) {
             fs::write(dir.path().join(name), bytes).expect("it can be written");
         }
-        let (genesis, lease, highest) = (u64::MAX - 1, "größer", Token::new(70_000));
+        let (cluster_id, lease, highest) = (u64::MAX - 1, "größer", Token::new(70_000));
         let mut gate =
-            PersistentGate::open(dir.path().join("used"), genesis, lease).expect("it opens");
+            PersistentGate::open(dir.path().join("used"), cluster_id, lease).expect("it opens");
         assert_eq!(gate.highest(), Some(highest));
-        let stale = gate.admit(genesis, lease, Token::new(69_999));
+        let stale = gate.admit(cluster_id, lease, Token::new(69_999));
         assert!(matches!(
             stale, Err(GateError::Refused(Refused::Stale { highest: of, .. })) if of == highest
         ));
-        gate.admit(genesis, lease, Token::new(70_001)).expect("it is newer");
+        gate.admit(cluster_id, lease, Token::new(70_001)).expect("it is newer");
         let gate = PersistentGate::open(dir.path().join("new"), 7, "leader").expect("it opens");
         assert_eq!(gate.highest(), None);
     }

@@ -34,7 +34,7 @@ async fn a_cluster_goes_on_from_each_record_with_higher_tokens() {
             .expect("it is granted");
         if let Some(old) = Record::decode(&stored).expect("it is read").view {
             assert!(lease.token() > old.epoch, "{path:?}");
-            assert_eq!(lease.cluster_id(), old.genesis, "{path:?}");
+            assert_eq!(lease.cluster_id(), old.cluster_id, "{path:?}");
         }
         node.shutdown().await;
     }

@@ -46,7 +46,7 @@ impl Answers {
                 let last = self.last.entry((host, frame.from)).or_default();
                 *last = LastAnswers { any: now, reply: now, ..*last };
             }
-            Head::Alive { life: replier, .. } => {
+            Head::Alive { instance_id: replier, .. } => {
                 let last = self.last.entry((host, replier)).or_default();
                 *last = LastAnswers { any: now, reply: now, relayed: now, ..*last };
             }

@@ -12,12 +12,12 @@ use crate::Nanos;
 /// Hashes of what the nodes of a run do, in order, each item with its true time and its host.
 ///
 /// They are the same on every machine, and independent of how the code is arranged. Events have a
-/// hash of their own, because their `Debug` form changes when a type is renamed.
+/// hash of their own, because it changes when their text is reworded.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Default)]
 pub struct Fingerprint {
     /// Every datagram that is sent, and every state that is written, in its on-disk encoding.
     bytes: Hash,
-    /// Every event that is reported.
+    /// The text of every event that is reported.
     events: Hash,
 }
 
@@ -50,7 +50,7 @@ impl Fingerprint {
 
     pub fn reported(&mut self, now: Nanos, host: usize, event: &Event) {
         self.events.note(now, host, 'r');
-        self.events.bytes(format!("{event:?}").as_bytes());
+        self.events.bytes(event.to_string().as_bytes());
     }
 }
 

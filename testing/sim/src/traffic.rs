@@ -3,7 +3,7 @@
 use std::collections::BTreeMap;
 
 use gossip::Config;
-use gossip::wire::{Head, Item, Message, More, decode};
+use gossip::wire::{Extension, Head, Item, Message, decode};
 
 /// The IPv4 and UDP headers of a datagram.
 pub const HEADERS: u64 = 28;
@@ -30,17 +30,20 @@ impl Traffic {
 }
 
 fn kind(head: &Head, items: &[Item]) -> &'static str {
-    let is_update = |item: &Item| !matches!(item, Item::More(More::Pace(_) | More::Time(_)));
+    let is_update =
+        |item: &Item| !matches!(item, Item::Extension(Extension::Pace(_) | Extension::Time(_)));
     match head {
         Head::Heartbeat(_) if items.iter().any(is_update) => "heartbeats with updates",
         Head::Heartbeat(_) => "heartbeats",
         Head::Ping { .. } | Head::Pong { .. } | Head::Probe { .. } | Head::Alive { .. } => "probes",
         Head::Delta if items.iter().all(|item| matches!(item, Item::Opinions(_))) => "opinions",
-        Head::Delta if matches!(items, [Item::More(More::FailureReports(_))]) => "failure reports",
-        Head::Delta if matches!(items, [Item::More(More::ProbeRefused(_))]) => "probes",
+        Head::Delta if matches!(items, [Item::Extension(Extension::FailureReports(_))]) => {
+            "failure reports"
+        }
+        Head::Delta if matches!(items, [Item::Extension(Extension::ProbeRefused(_))]) => "probes",
         Head::Delta | Head::Summary { .. } | Head::Versions { .. } | Head::Want => "anti-entropy",
         Head::Quorum(envelope) => match envelope.message {
-            Message::Inquire { .. } | Message::Testimony { .. } => "observer polls",
+            Message::ObserverPoll { .. } | Message::ObserverReply { .. } => "observer polls",
             Message::Fetch { .. } | Message::Decided { .. } | Message::Snapshot { .. } => "views",
             _ => "between voters",
         },

@@ -70,7 +70,7 @@ pub(crate) struct Clocks {
     /// majority of the voters.
     relayed: Option<RelayedTime>,
     /// The voter configuration on whose clocks these two rest, by its first epoch.
-    electorate: Option<Epoch>,
+    voter_config: Option<Epoch>,
     disagreement: Debounce,
     /// Whether a majority of the voters' clocks may be within the limit. Otherwise no single clock
     /// is reported as wrong.
@@ -93,7 +93,7 @@ impl Default for Clocks {
             alarm: OffsetAlarm::default(),
             clock: Clock::UNKNOWN,
             relayed: None,
-            electorate: None,
+            voter_config: None,
             disagreement: Debounce::default(),
             agree: true,
         }
@@ -175,7 +175,7 @@ impl Clocks {
         let Some(survey) = &beat.survey else { return };
         // A neighbour with another view may relay the clocks of other voters.
         if let Some((time, contact)) = time.zip(survey.contact)
-            && Some(contact.electorate) == self.electorate
+            && Some(contact.voter_config) == self.voter_config
         {
             self.adopt_relayed_time(cx, sent_at, time, beat.interval.get());
         }
@@ -246,7 +246,7 @@ impl Clocks {
 
     /// The cluster time to relay to a neighbour that does not hear the voters.
     pub(crate) fn time_to_relay(&self, cx: &Context, view: Option<&View>) -> Option<Time> {
-        if !self.local.is_steady() || self.electorate != electorate(view) {
+        if !self.local.is_steady() || self.voter_config != voter_config(view) {
             return None;
         }
         let used_for = offset::micros(RELAYED_USE_INTERVALS * cx.config.interval);
@@ -270,7 +270,8 @@ impl Clocks {
         self.clock_for(SAMPLE_TTL_INTERVALS, cx, detection, view)
     }
 
-    /// The cluster clock, with room for what the voters' wall clocks may drift in so many intervals.
+    /// The cluster clock, with room for what the voters' wall clocks may drift in so many
+    /// intervals.
     fn clock_for(
         &self,
         intervals: u32,
@@ -289,7 +290,7 @@ impl Clocks {
             good_for: SAMPLE_TTL_INTERVALS * cx.config.interval,
         };
         if let Some(view) = view {
-            let votes = view.electorate.votes(&cx.identity.storage);
+            let votes = view.voter_config.votes(&cx.identity.storage);
             let others = voters(cx, detection, view).map(|peer| {
                 let peer = peer?;
                 Some(wall_offset(cx, peer)?.widened(peer.notes.clock.wall_drift_within(used_for)))
@@ -308,7 +309,7 @@ impl Clocks {
             }
         }
         if let Some(relayed) = self.relayed
-            && self.electorate == electorate(view)
+            && self.voter_config == voter_config(view)
             && now - relayed.as_of <= offset::micros(RELAY_TTL_INTERVALS * cx.config.interval)
         {
             let ahead = relayed.ahead.widened(offset::max_drift(drift, now - relayed.at));
@@ -345,7 +346,7 @@ impl Clocks {
         if let Some(view) = view {
             // A clock counts as wrong only if that is certain, so an unknown one counts as right.
             let mut wrong =
-                usize::from(view.electorate.votes(&cx.identity.storage) && own.is_beyond(limit));
+                usize::from(view.voter_config.votes(&cx.identity.storage) && own.is_beyond(limit));
             for peer in voters(cx, detection, view).flatten() {
                 if let Some(wall) = wall_offset(cx, peer)
                     && wall.minus(time).is_beyond(limit)
@@ -353,7 +354,7 @@ impl Clocks {
                     wrong += 1;
                 }
             }
-            let voters = view.electorate.voters.len();
+            let voters = view.voter_config.voters.len();
             self.agree = voters.saturating_sub(wrong) > voters / 2;
         }
         if self.agree {
@@ -375,8 +376,8 @@ impl Clocks {
 
     /// Renews the cluster time with which clocks are compared, also when the voters have changed.
     pub(crate) fn refresh(&mut self, cx: &Context, detection: &Detection, view: Option<&View>) {
-        if self.electorate != electorate(view) {
-            self.electorate = electorate(view);
+        if self.voter_config != voter_config(view) {
+            self.voter_config = voter_config(view);
             self.relayed = None;
         }
         self.clock = self.clock_for(RELAYED_USE_INTERVALS, cx, detection, view);
@@ -417,8 +418,8 @@ impl Clocks {
     }
 }
 
-fn electorate(view: Option<&View>) -> Option<Epoch> {
-    view.map(|view| view.electorate.since)
+fn voter_config(view: Option<&View>) -> Option<Epoch> {
+    view.map(|view| view.voter_config.since)
 }
 
 /// The other voters, `None` for each that is not a peer. They are matched by storage id, so that no
@@ -429,7 +430,7 @@ fn voters<'a>(
     view: &'a View,
 ) -> impl Iterator<Item = Option<&'a Peer>> {
     let others =
-        view.electorate.voters.iter().filter(|(storage, _)| **storage != cx.identity.storage);
+        view.voter_config.voters.iter().filter(|(storage, _)| **storage != cx.identity.storage);
     others.map(move |(storage, name)| {
         detection.peers().get(name.key()).filter(|peer| peer.storage == *storage)
     })

@@ -42,7 +42,6 @@ pub struct Counters {
     /// For how many microseconds the node was [overloaded](crate::core::Node::is_overloaded).
     pub overloaded_us: u64,
     /// Updates dropped because the dissemination queue was full. Anti-entropy delivers them later.
-    #[doc(alias = "updates_dropped")]
     pub news_dropped: u64,
     /// Datagrams dropped because the driver did not poll them in time, or too many replies waited.
     pub sends_dropped: u64,

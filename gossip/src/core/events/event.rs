@@ -56,7 +56,6 @@ pub enum Event {
     },
     /// A broadcast has arrived ([`broadcast`](crate::core::Node::broadcast)). An incarnation gets
     /// each at most once.
-    #[doc(alias = "Broadcast")]
     Told {
         /// The sender.
         from: NodeId,
@@ -199,7 +198,6 @@ pub enum Event {
         /// How many neighbours acknowledged the leave notice.
         acknowledged: usize,
         /// How many neighbours were notified.
-        #[doc(alias = "notified")]
         told: usize,
     },
     /// The verdict on a member has changed, by a decision of the voters or in this node's
@@ -231,10 +229,8 @@ pub enum Event {
         view: Arc<View>,
     },
     /// This node's quorum status has changed.
-    #[doc(alias = "QuorumStatus")]
     Standing {
         /// The new quorum status.
-        #[doc(alias = "quorum_status")]
         standing: QuorumStatus,
         /// The epoch of this node's stored view.
         epoch: Epoch,
@@ -258,15 +254,12 @@ pub enum Event {
     },
     /// The health of the voters has changed: one is silent, has lost its storage, or has recovered.
     /// A node that has just started reports nothing while all voters are healthy.
-    #[doc(alias = "VoterHealth")]
     Votes {
         /// The voter health: the condition of each voter, and how many more may fail.
-        #[doc(alias = "voter_health")]
         votes: Arc<VoterHealth>,
     },
     /// The cluster is discarded: this node has dropped its cluster state, as
     /// [`abandon_history`](crate::ConfigBuilder::abandon_history) asks.
-    #[doc(alias = "ClusterDiscarded")]
     HistoryAbandoned {
         /// The last stored view of the discarded cluster. Its leases and tombstones no longer
         /// apply.
@@ -276,7 +269,7 @@ pub enum Event {
     /// requires encryption. The sender has other keys or is in another cluster. The node rejects
     /// and counts them ([`Reject::Key`](crate::core::Reject::Key)), and reports this at most once a
     /// minute in total.
-    #[cfg(feature = "seal")]
+    #[cfg(feature = "crypto")]
     KeyUnknown {
         /// The source address of one such datagram.
         from: SocketAddr,
@@ -293,7 +286,6 @@ pub enum Event {
     /// The view is awaited: another node has shown that the cluster is bootstrapped, but no view
     /// has arrived for ten seconds or more. Until one does, this node knows no voters, does not
     /// bootstrap and holds no lease.
-    #[doc(alias = "ViewAwaited")]
     HistoryAwaited,
     /// This node has bootstrapped a cluster alone, and another cluster of the same name lists it as
     /// a voter. Most likely it has lost its data directory, and was started with the options that
@@ -304,7 +296,6 @@ pub enum Event {
     /// with a seed of that cluster.
     DuplicateCluster {
         /// The cluster id of the other cluster.
-        #[doc(alias = "cluster_id")]
         genesis: ClusterId,
     },
     /// A member's release is older than the cluster version ([`View::cluster_version`]), so it
@@ -327,7 +318,6 @@ pub enum Event {
     /// data directory, and reach each other. Any other node emits this event only if it requests a
     /// lease, and then names all initial voters that it knows of. If it names none, check the
     /// initial voters' events, or configure some nodes as initial voters.
-    #[doc(alias = "InitialVotersMissing")]
     FoundersMissing {
         /// The names of the missing initial voters, sorted.
         names: Vec<NodeId>,
@@ -340,7 +330,6 @@ pub enum Event {
     /// stored list overrides later configuration, and is complete only when every storage id on it
     /// has agreed. If this event recurs, abort the bootstrap on every initial voter
     /// (`Builder::abandon_founding`).
-    #[doc(alias = "InitialVotersDiffer")]
     FoundersDiffer {
         /// The storage id of the other node.
         by: StorageId,
@@ -386,7 +375,6 @@ pub enum Event {
         /// The node whose clock is wrong.
         id: NodeId,
         /// Its clock offset from cluster time.
-        #[doc(alias = "offset")]
         ahead: ClockOffset,
     },
     /// A wall clock that was [off](Self::ClockOff) is certainly within four fifths of the limit

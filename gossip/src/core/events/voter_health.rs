@@ -10,8 +10,7 @@ use crate::core::types::view::ClusterId;
 #[non_exhaustive]
 pub enum VoterCondition {
     /// Healthy: the voter is reachable and can vote.
-    #[doc(alias = "Healthy")]
-    Well,
+    Healthy,
     /// This node does not hear from the voter, or lacks its voucher and cannot tell why.
     Silent,
     /// Storage lost: the node has a new storage id. Calling `change_voters` with the same names
@@ -27,8 +26,7 @@ pub enum VoterCondition {
 #[non_exhaustive]
 pub struct VoterHealth {
     /// The cluster id.
-    #[doc(alias = "cluster_id")]
-    pub genesis: ClusterId,
+    pub cluster_id: ClusterId,
     /// All voters, sorted by name.
     pub voters: Vec<(NodeId, VoterCondition)>,
 }
@@ -37,7 +35,7 @@ impl VoterHealth {
     /// How many more voters may fail without losing the majority. `None` if the majority is already
     /// lost.
     pub fn may_fail(&self) -> Option<usize> {
-        self.count(VoterCondition::Well).checked_sub(self.voters.len() / 2 + 1)
+        self.count(VoterCondition::Healthy).checked_sub(self.voters.len() / 2 + 1)
     }
 
     /// Whether the majority is lost permanently, because at least half of the voters have lost
@@ -48,7 +46,7 @@ impl VoterHealth {
 
     /// Whether all voters are healthy.
     pub fn all_well(&self) -> bool {
-        self.count(VoterCondition::Well) == self.voters.len()
+        self.count(VoterCondition::Healthy) == self.voters.len()
     }
 
     pub(crate) fn count(&self, condition: VoterCondition) -> usize {
@@ -88,7 +86,7 @@ impl fmt::Display for VoterHealth {
                 "the voters of cluster {} have lost too many data directories to decide anything: \
                  reattach the original disks, or start all nodes with abandon_history, which \
                  discards the cluster's leases, tokens and tombstones",
-                self.genesis
+                self.cluster_id
             ),
             None => f.write_str(
                 "nothing can be decided, and no lease is granted, before a majority of the voters \
@@ -110,19 +108,26 @@ mod tests {
 
     #[test]
     fn display_names_the_faults_and_the_remaining_tolerance() {
-        use VoterCondition::{DiskLost, Silent, Well};
+        use VoterCondition::{DiskLost, Healthy, Silent};
         let text = |conditions: &[VoterCondition]| {
             let named = |(at, condition): (usize, &VoterCondition)| {
                 (NodeId::new(format!("n{at}")).expect("a name"), *condition)
             };
             let voters = conditions.iter().enumerate().map(named).collect();
-            VoterHealth { genesis: ClusterId(7), voters }.to_string()
+            VoterHealth { cluster_id: ClusterId(7), voters }.to_string()
         };
-        assert_eq!(text(&[Well, Well, Well]), "all voters are well");
-        assert_eq!(text(&[Well, Well, Silent]), "n2: not heard; no other voter may fail");
-        assert_eq!(text(&[Well, Well, Well, Well, Silent]), "n4: not heard; one more may fail");
-        assert!(text(&[Well, Silent, Silent]).ends_with("before a majority of the voters is back"));
-        assert!(text(&[Well, Well, DiskLost]).ends_with("restores the vote"));
-        assert!(text(&[Well, DiskLost, DiskLost]).contains("cluster 0000000000000007 have lost"));
+        assert_eq!(text(&[Healthy, Healthy, Healthy]), "all voters are well");
+        assert_eq!(text(&[Healthy, Healthy, Silent]), "n2: not heard; no other voter may fail");
+        assert_eq!(
+            text(&[Healthy, Healthy, Healthy, Healthy, Silent]),
+            "n4: not heard; one more may fail"
+        );
+        assert!(
+            text(&[Healthy, Silent, Silent]).ends_with("before a majority of the voters is back")
+        );
+        assert!(text(&[Healthy, Healthy, DiskLost]).ends_with("restores the vote"));
+        assert!(
+            text(&[Healthy, DiskLost, DiskLost]).contains("cluster 0000000000000007 have lost")
+        );
     }
 }

@@ -58,7 +58,7 @@ impl<'a> KnownCluster<'a> {
     /// can be expected.
     pub(crate) fn has_majority(self) -> bool {
         let Some(view) = self.view else { return false };
-        let voters = &view.electorate.voters;
+        let voters = &view.voter_config.voters;
         let mut available = 0;
         for (at, (_, name)) in voters.iter().enumerate() {
             if self.in_touch.has(at) && (name.key() == self.own || self.is_unaccused(name.key())) {
@@ -132,7 +132,7 @@ impl<'a> KnownCluster<'a> {
 
 /// The current and the next voters of a view.
 pub(crate) fn voter_keys(view: &View) -> Vec<Key> {
-    let config = &view.electorate;
+    let config = &view.voter_config;
     let next = config.next.iter().flat_map(|next| next.iter());
     config.voters.iter().chain(next).map(|(_, name)| name.key()).collect()
 }

@@ -41,8 +41,7 @@ pub enum End {
         /// How many neighbours acknowledged the leave notice.
         acknowledged: usize,
         /// How many neighbours were notified.
-        #[doc(alias = "notified")]
-        told: usize,
+        notified: usize,
     },
     /// The record in the node's [store](crate::store) belongs to another cluster id: it was deleted
     /// and created anew.
@@ -82,11 +81,9 @@ pub enum RejoinReason {
     TooLow,
     /// Below the low-water mark: the name is unknown, and the incarnation is not above that mark of
     /// the tombstones ([`Refusal::BelowFloor`]).
-    #[doc(alias = "BelowLowWaterMark")]
-    BelowFloor,
+    BelowLowWaterMark,
     /// Rolled-back storage ([`Refusal::Rewound`]). The next incarnation needs a new storage id.
-    #[doc(alias = "RolledBack")]
-    Rewound,
+    RolledBack,
 }
 
 #[derive(Debug, Clone, Default)]
@@ -253,7 +250,7 @@ impl Lifecycle {
         // Counting this node, more than half then know of the leave.
         if acknowledged * 2 >= told || cx.now.boot >= notice.until {
             cx.events.push(Event::LeaveDone { acknowledged, told });
-            self.stop(cx, End::Left { acknowledged, told });
+            self.stop(cx, End::Left { acknowledged, notified: told });
             return;
         }
         let record = [Item::Record(notice.record.clone())];
@@ -284,7 +281,7 @@ impl Lifecycle {
         if self.check_running().is_err() {
             return None;
         }
-        let tombstone = view.and_then(|view| view.gone.get(&own.id));
+        let tombstone = view.and_then(|view| view.tombstones.get(&own.id));
         // A tombstone of an earlier incarnation says nothing about the eviction of this one.
         let epoch = match tombstone {
             Some(tombstone) if own.incarnation <= tombstone.incarnation => Some(tombstone.epoch),
@@ -328,8 +325,8 @@ impl Lifecycle {
             return;
         }
         let why = match reason {
-            Refusal::Rewound { .. } => RejoinReason::Rewound,
-            Refusal::BelowFloor { .. } => RejoinReason::BelowFloor,
+            Refusal::RolledBack { .. } => RejoinReason::RolledBack,
+            Refusal::BelowLowWaterMark { .. } => RejoinReason::BelowLowWaterMark,
             // An incarnation that was admitted did not start too low, so it must have been evicted
             // since.
             _ if was_ready && highest == own => RejoinReason::Evicted { epoch: None },
@@ -340,7 +337,7 @@ impl Lifecycle {
 
     pub(crate) fn record_refusal(&mut self, highest: Incarnation, why: RejoinReason) {
         // This is kept apart, because a refusal with a higher incarnation may replace the reason.
-        self.rolled_back |= why == RejoinReason::Rewound;
+        self.rolled_back |= why == RejoinReason::RolledBack;
         if self.refusal.is_none_or(|known| known.highest < highest) {
             self.refusal = Some(Rejoin { highest, why });
         }

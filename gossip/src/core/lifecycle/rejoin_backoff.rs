@@ -129,8 +129,8 @@ mod tests {
         let mut backoff = RejoinBackoff::default();
         for why in [
             RejoinReason::TooLow,
-            RejoinReason::BelowFloor,
-            RejoinReason::Rewound,
+            RejoinReason::BelowLowWaterMark,
+            RejoinReason::RolledBack,
             RejoinReason::TooLow,
         ] {
             assert_eq!(backoff.wait(why), Duration::ZERO);

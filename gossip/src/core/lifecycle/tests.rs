@@ -35,7 +35,7 @@ fn a_leave_notice_is_repeated_until_a_majority_knows_it() {
 
     lifecycle.on_leave_ack(identity(2).instance_id(), version);
     lifecycle.announce_leave(&mut cx, peers());
-    assert_eq!(lifecycle.end(), Some(End::Left { acknowledged: 2, told: 4 }));
+    assert_eq!(lifecycle.end(), Some(End::Left { acknowledged: 2, notified: 4 }));
     assert_eq!(events(&mut cx), [Event::LeaveDone { acknowledged: 2, told: 4 }]);
     assert_eq!(cx.timers.next(), None);
 }
@@ -51,7 +51,7 @@ fn an_unacknowledged_leave_times_out() {
     assert_eq!(lifecycle.end(), None);
     cx.now.boot = cx.config.leave_timeout;
     lifecycle.announce_leave(&mut cx, peers());
-    assert_eq!(lifecycle.end(), Some(End::Left { acknowledged: 0, told: 1 }));
+    assert_eq!(lifecycle.end(), Some(End::Left { acknowledged: 0, notified: 1 }));
 }
 
 #[test]

@@ -9,7 +9,7 @@ use std::time::Duration;
 use super::members::Members;
 use crate::core::types::identity::{InstanceId, Key};
 use crate::input_error::BroadcastError;
-use crate::wire::{Encoder, Hint, Item, More};
+use crate::wire::{Broadcast, Encoder, Extension, Item};
 
 /// The minimum number of copies that a node sends of each message. With fewer, a few lost
 /// heartbeats could keep a message from a member of a small cluster. More only take room in
@@ -76,7 +76,7 @@ impl Broadcasts {
         while self.sent_at.front().is_some_and(|&then| now >= then + RATE_WINDOW) {
             self.sent_at.pop_front();
         }
-        let message = Hint::new(instance, self.next_number, topic, body)?;
+        let message = Broadcast::new(instance, self.next_number, topic, body)?;
         if self.sent_at.len() >= RATE_MAX {
             return Err(BroadcastError::Rate { max: RATE_MAX });
         }
@@ -91,7 +91,7 @@ impl Broadcasts {
         &mut self,
         now: Duration,
         from: Key,
-        message: &Hint,
+        message: &Broadcast,
         members: &Members,
     ) -> bool {
         if self.received.len() > STALE_WINDOWS_MAX + 2 * members.len() {
@@ -111,7 +111,7 @@ impl Broadcasts {
         true
     }
 
-    fn disseminate(&mut self, now: Duration, message: Hint) {
+    fn disseminate(&mut self, now: Duration, message: Broadcast) {
         if self.queued.len() >= QUEUED_MAX {
             let entries = self.queued.iter().enumerate();
             let most =
@@ -121,7 +121,7 @@ impl Broadcasts {
             }
         }
         self.queued.push_back(Queued {
-            item: Item::More(More::Hint(message)),
+            item: Item::Extension(Extension::Broadcast(message)),
             transmits: 0,
             since: now,
         });
@@ -181,8 +181,8 @@ impl Window {
 mod tests {
     use super::*;
 
-    fn message(number: u32) -> Hint {
-        Hint::new(InstanceId(1), number, "cache", b"drop 7").expect("short enough")
+    fn message(number: u32) -> Broadcast {
+        Broadcast::new(InstanceId(1), number, "cache", b"drop 7").expect("short enough")
     }
 
     #[test]
@@ -223,7 +223,7 @@ mod tests {
         }
         assert_eq!(broadcasts.queued.len(), QUEUED_MAX);
         let newest = broadcasts.queued.back().map(|queued| queued.item.clone());
-        assert_eq!(newest, Some(Item::More(More::Hint(message(199)))));
+        assert_eq!(newest, Some(Item::Extension(Extension::Broadcast(message(199)))));
         for unknown in 0..1_000 {
             broadcasts.on_message(Duration::ZERO, Key(unknown), &message(0), &members);
         }

@@ -8,7 +8,9 @@ use crate::core::context::{Context, Route};
 use crate::core::types::identity::{Identity, InstanceId, Key};
 use crate::core::types::record::{Record, Status};
 use crate::core::types::view::ClusterId;
-use crate::wire::{Caller, DATAGRAM_MAX, Encoder, Head, History, Item, More, Padding, Tag};
+use crate::wire::{
+    Caller, ClusterIdItem, DATAGRAM_MAX, Encoder, Extension, Head, Item, Padding, Tag,
+};
 
 /// The bytes that the padding's own tag and length take.
 const PADDING_OVERHEAD: usize = 4;
@@ -58,7 +60,7 @@ impl Membership {
         is_admitted: bool,
     ) {
         let joined = self.has_cluster_id() || (is_admitted && !self.awaits_seeds(cx));
-        let caller = Item::More(More::Caller(Caller { joined, addressee: None }));
+        let caller = Item::Extension(Extension::Caller(Caller { joined, addressee: None }));
         self.identify(cx, to, seed.instance_id(), caller);
     }
 
@@ -107,11 +109,14 @@ impl Membership {
     }
 
     fn caller(&self, cx: &Context, addressee: Option<Key>) -> Item {
-        Item::More(More::Caller(Caller { joined: !self.awaits_seeds(cx), addressee }))
+        Item::Extension(Extension::Caller(Caller { joined: !self.awaits_seeds(cx), addressee }))
     }
 
     fn cluster_item(&self, unknown: bool) -> Item {
-        Item::More(More::History(History { genesis: self.cluster_id, unknown }))
+        Item::Extension(Extension::ClusterId(ClusterIdItem {
+            cluster_id: self.cluster_id,
+            unknown,
+        }))
     }
 
     /// Tells a peer the source address of its datagrams.
@@ -208,9 +213,9 @@ impl Membership {
 }
 
 /// The cluster id item of a join request or reply, if it has one.
-pub(crate) fn cluster_id_item(items: &[Item]) -> Option<History> {
+pub(crate) fn cluster_id_item(items: &[Item]) -> Option<ClusterIdItem> {
     items.iter().find_map(|item| match item {
-        Item::More(More::History(history)) => Some(*history),
+        Item::Extension(Extension::ClusterId(history)) => Some(*history),
         _ => None,
     })
 }
@@ -218,7 +223,7 @@ pub(crate) fn cluster_id_item(items: &[Item]) -> Option<History> {
 /// The [`Caller`] item of a join request or reply.
 pub(crate) fn caller(items: &[Item]) -> Option<Caller> {
     items.iter().find_map(|item| match item {
-        Item::More(More::Caller(caller)) => Some(*caller),
+        Item::Extension(Extension::Caller(caller)) => Some(*caller),
         _ => None,
     })
 }

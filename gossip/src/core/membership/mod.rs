@@ -348,7 +348,7 @@ impl Membership {
     /// incarnation.
     pub(crate) fn note_superseded(&mut self, view: Option<&View>, previous: &Identity) {
         let Identity { id, incarnation, .. } = previous;
-        let unrecorded = view.is_some_and(|view| !view.is_gone(id, *incarnation));
+        let unrecorded = view.is_some_and(|view| !view.has_tombstone(id, *incarnation));
         // The latest previous incarnation covers all earlier ones.
         self.superseded.retain(|previous| previous.id != *id);
         if unrecorded && self.superseded.len() < SUPERSEDED_MAX {
@@ -363,7 +363,7 @@ impl Membership {
 
     /// Forgets the previous incarnations that have a tombstone in `view`.
     pub(crate) fn prune_superseded(&mut self, view: &View) {
-        self.superseded.retain(|previous| !view.is_gone(&previous.id, previous.incarnation));
+        self.superseded.retain(|previous| !view.has_tombstone(&previous.id, previous.incarnation));
     }
 }
 

@@ -21,7 +21,7 @@ impl Membership {
         let view = view?;
         let Identity { id, incarnation, .. } = &record.identity;
         let gone =
-            view.gone.get(id).map(|gone| gone.incarnation).filter(|gone| incarnation <= gone);
+            view.tombstones.get(id).map(|gone| gone.incarnation).filter(|gone| incarnation <= gone);
         gone.max(self.outranked_by(view, &record.identity))
     }
 
@@ -53,12 +53,16 @@ impl Membership {
     }
 
     /// The low-water mark, if an unknown node is not above it: its tombstone may have been dropped.
-    pub(crate) fn below_floor(&self, view: Option<&View>, record: &Record) -> Option<Incarnation> {
+    pub(crate) fn below_low_water_mark(
+        &self,
+        view: Option<&View>,
+        record: &Record,
+    ) -> Option<Incarnation> {
         let view = view?;
-        let floor = view.floor?;
+        let low_water_mark = view.low_water_mark?;
         let Identity { id, incarnation, .. } = &record.identity;
-        let known = self.members.listed(id.key()).is_some() || view.gone.contains(id);
-        (!known && *incarnation <= floor).then_some(floor)
+        let known = self.members.listed(id.key()).is_some() || view.tombstones.contains(id);
+        (!known && *incarnation <= low_water_mark).then_some(low_water_mark)
     }
 
     /// The member with the same name, if it is another process (I2). Unless that one has ended, one

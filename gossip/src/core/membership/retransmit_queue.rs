@@ -11,7 +11,7 @@ use super::members::Members;
 use crate::config::Config;
 use crate::core::budget::Budget;
 use crate::core::types::identity::{Incarnation, Key, Version};
-use crate::wire::{Encoder, Item, More, Reach, Reachability};
+use crate::wire::{Encoder, Extension, Item, Reach, Reachability};
 
 /// About this many sets of opinions fit into one heartbeat. With a lower value, a few ordinary
 /// suspicions would lose their retransmissions. With a higher one, a backlog would keep all links
@@ -185,7 +185,8 @@ fn current(topic: Topic, members: &Members) -> Option<Item> {
                 Reach::Forgotten => unreachable.tombstone(key)?.incarnation,
             };
             let report = Reachability { key, incarnation, reach };
-            (incarnation == topic.stamp.0).then_some(Item::More(More::Reachability(report)))
+            (incarnation == topic.stamp.0)
+                .then_some(Item::Extension(Extension::Reachability(report)))
         }
     }
 }

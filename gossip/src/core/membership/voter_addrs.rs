@@ -8,7 +8,7 @@ use crate::core::types::view::{VOTERS_MAX, View};
 
 /// Whether a storage id belongs to one of the current or the next voters.
 pub(super) fn is_voter(view: Option<&View>, storage: StorageId) -> bool {
-    view.is_some_and(|view| view.electorate.vouches(&storage))
+    view.is_some_and(|view| view.voter_config.vouches(&storage))
 }
 
 #[derive(Debug, Clone, Default)]

@@ -13,7 +13,7 @@ use crate::core::membership::anti_entropy;
 use crate::core::membership::members::Merged;
 use crate::core::types::opinion::Opinions;
 use crate::core::types::record::{Record, Status};
-use crate::wire::{Frame, Head, Item, More, Reach, Reachability, Tag};
+use crate::wire::{Extension, Frame, Head, Item, Reach, Reachability, Tag};
 
 impl Node {
     pub(super) fn on_frame(&mut self, from: SocketAddr, frame: &Frame, items: &[Item], len: usize) {
@@ -22,7 +22,8 @@ impl Node {
             return;
         }
         let incoming = Incoming::classify(frame, items);
-        // Two flapping nodes must not answer each other's answers. A prober is warned with its reply.
+        // Two flapping nodes must not answer each other's answers. A prober is warned with its
+        // reply.
         if !matches!(incoming, Incoming::Excluded(_)) && !matches!(frame.head, Head::Ping { .. }) {
             self.warn_of_flapping(frame.from);
         }
@@ -160,13 +161,13 @@ impl Node {
         };
         for item in items {
             match item {
-                Item::More(More::Reachability(report)) => {
+                Item::Extension(Extension::Reachability(report)) => {
                     self.on_reachability(frame.from, *report, false);
                 }
-                Item::More(More::ProbeRefused(nonce)) => {
+                Item::Extension(Extension::ProbeRefused(nonce)) => {
                     self.detection.on_probe_refused(&mut self.cx, frame.from, *nonce);
                 }
-                Item::More(More::FailureReports(reports)) => {
+                Item::Extension(Extension::FailureReports(reports)) => {
                     self.on_reports((key, frame.from), reports);
                 }
                 Item::Record(record) => {
@@ -220,7 +221,7 @@ impl Node {
         {
             // The sender did not know that the record's storage was rolled back. That process may
             // never join here, so refuse it now.
-            let refused = Head::Refused(Refusal::Rewound { highest });
+            let refused = Head::Refused(Refusal::RolledBack { highest });
             self.cx.send(record.addr, record.identity.instance_id().tag(), &refused, &[]);
             return Merged::Ended { highest };
         }

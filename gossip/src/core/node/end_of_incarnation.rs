@@ -16,7 +16,7 @@ impl Node {
         if reason.highest() < Some(self.cx.identity.incarnation) {
             return;
         }
-        if matches!(reason, Refusal::Rewound { .. }) {
+        if matches!(reason, Refusal::RolledBack { .. }) {
             self.voting.disable_storage();
         }
         // A leaving node may learn that it has already left.
@@ -42,7 +42,7 @@ impl Node {
             return;
         }
         let (reason, why) = match storage_rollback::rolled_back_from(owner, &self.cx.identity) {
-            Some(highest) => (Refusal::Rewound { highest }, RejoinReason::Rewound),
+            Some(highest) => (Refusal::RolledBack { highest }, RejoinReason::RolledBack),
             None => (Refusal::Incarnation { highest }, RejoinReason::TooLow),
         };
         self.step_down(reason);

@@ -50,7 +50,7 @@ impl Node {
         // A sole voter evicts the members that it lacks, so no side would remain.
         let own = self.cx.identity.storage;
         let decides_alone =
-            || self.view().is_some_and(|view| view.electorate.majority(|voter| *voter == own));
+            || self.view().is_some_and(|view| view.voter_config.majority(|voter| *voter == own));
         if self.reachability.is_partially_connected() && !decides_alone() {
             let is_new = self.set_exclusion_entry(Metadata::CONNECTED, "partially");
             let renews = self.record().metadata.is_partially_connected()

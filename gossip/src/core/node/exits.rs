@@ -13,7 +13,7 @@ impl Node {
     /// the voters.
     pub fn exit_recipients(&self) -> impl Iterator<Item = SocketAddr> {
         let peers = self.detection.peers();
-        let voters = self.view().into_iter().flat_map(|view| view.electorate.voters.iter());
+        let voters = self.view().into_iter().flat_map(|view| view.voter_config.voters.iter());
         // A voter that is a peer is listed once, at the address at which it was heard.
         let other_voters = voters.filter_map(|(_, name)| {
             let key = name.key();

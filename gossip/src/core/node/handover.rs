@@ -76,7 +76,7 @@ impl Node {
     /// continue from](Handover::continues_from). Then start a new incarnation.
     pub fn take_over(now: Now, mut setup: Setup, handover: Handover) -> Option<Self> {
         if setup.identity != handover.identity
-            || setup.config.abandoned == Some(handover.quorum.view.genesis)
+            || setup.config.abandoned == Some(handover.quorum.view.cluster_id)
             || !handover.continues_from(setup.durable.view.as_deref())
         {
             return None;

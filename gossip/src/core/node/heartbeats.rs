@@ -8,7 +8,7 @@ use crate::core::context::is_same_addr;
 use crate::core::events::event::{Event, Refusal};
 use crate::core::failure_detection::heartbeats::{TrustChange, written_after};
 use crate::core::types::identity::InstanceId;
-use crate::wire::{Frame, Head, Heartbeat, Item, More, Survey};
+use crate::wire::{Extension, Frame, Head, Heartbeat, Item, Survey};
 
 impl Node {
     pub(super) fn on_heartbeat(
@@ -51,7 +51,7 @@ impl Node {
             return;
         }
         let pace = items.iter().find_map(|item| match item {
-            Item::More(More::Pace(pace)) => Some(*pace),
+            Item::Extension(Extension::Pace(pace)) => Some(*pace),
             _ => None,
         });
         let is_fresh = self.detection.record(&mut self.cx, at, from, beat, pace);
@@ -61,8 +61,10 @@ impl Node {
         if self.detection.is_rolled_back(beat) {
             // This process has forgotten its votes and vouchers since the snapshot, as with
             // rolled-back storage.
-            return self
-                .handle_refusal(from, Refusal::Rewound { highest: self.cx.identity.incarnation });
+            return self.handle_refusal(
+                from,
+                Refusal::RolledBack { highest: self.cx.identity.incarnation },
+            );
         }
         let key = self.detection.peers()[at].key;
         let has_moved = self.detection.note_source(at, from);
@@ -101,7 +103,7 @@ impl Node {
         // name.
         self.on_broadcasts(items);
         for item in items {
-            if let Item::More(More::Reachability(report)) = item {
+            if let Item::Extension(Extension::Reachability(report)) = item {
                 self.on_reachability(frame.from, *report, true);
             }
         }
@@ -135,7 +137,7 @@ impl Node {
     /// Delivers the broadcasts that a heartbeat carries.
     fn on_broadcasts(&mut self, items: &[Item]) {
         for item in items {
-            let Item::More(More::Hint(hint)) = item else { continue };
+            let Item::Extension(Extension::Broadcast(hint)) = item else { continue };
             let members = &self.membership.members;
             let Some(from) = members.by_instance(hint.instance_id()) else { continue };
             // This node's own messages come back from its peers.

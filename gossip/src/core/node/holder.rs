@@ -22,8 +22,7 @@ pub struct Holder {
     /// The fencing token of the grant.
     pub token: Epoch,
     /// The cluster id, within which tokens can be compared.
-    #[doc(alias = "cluster_id")]
-    pub genesis: ClusterId,
+    pub cluster_id: ClusterId,
     /// The holder's address and metadata. `None` if the local node does not know this incarnation
     /// of it.
     pub peer: Option<Peer>,
@@ -55,8 +54,7 @@ pub enum LeaseWait {
     /// The initial voters have not agreed on the first view, or this node has not received it yet.
     Bootstrapping {
         /// The initial voters that this node was told of.
-        #[doc(alias = "initial_voters")]
-        founders: Vec<NodeId>,
+        initial_voters: Vec<NodeId>,
     },
     /// No majority of the voters vouches for this node.
     NoQuorum,
@@ -83,7 +81,7 @@ impl fmt::Display for LeaseWait {
                 "this node knows of no voters, and only voters grant leases: start one, three or \
                  five nodes with a data directory and the same list of founders",
             ),
-            Self::Bootstrapping { founders } => {
+            Self::Bootstrapping { initial_voters: founders } => {
                 let names: Vec<&str> = founders.iter().map(NodeId::as_str).collect();
                 let names = names.join(", ");
                 write!(
@@ -120,7 +118,7 @@ impl Core {
         Some(Holder {
             identity: grant.owner.clone(),
             token: grant.token,
-            genesis: view.genesis,
+            cluster_id: view.cluster_id,
             peer,
         })
     }
@@ -133,7 +131,9 @@ impl Core {
                 _ if self.quorum().store().is_some() => LeaseWait::Store,
                 _ if !self.is_ready() => LeaseWait::Joining,
                 [] => LeaseWait::NoVoters,
-                initial_voters => LeaseWait::Bootstrapping { founders: initial_voters.to_vec() },
+                initial_voters => {
+                    LeaseWait::Bootstrapping { initial_voters: initial_voters.to_vec() }
+                }
             });
         }
         // In a large cluster, the voters vouch only for nodes that vote or want a lease.

@@ -12,7 +12,7 @@ use crate::core::events::event::Refusal;
 use crate::core::types::exclusion::Exclusion;
 use crate::core::types::identity::Version;
 use crate::core::types::record::{Record, Status};
-use crate::wire::{ExitNotice, Frame, Head, Heartbeat, Item, More, StateMessage};
+use crate::wire::{ExitNotice, Extension, Frame, Head, Heartbeat, Item, StateMessage};
 
 /// The kind of a datagram, with the parts that make it so.
 #[derive(Clone, Copy)]
@@ -84,9 +84,9 @@ impl<'a> Incoming<'a> {
                 _,
             ) => Self::Probe,
             (Head::Summary { .. } | Head::Versions { .. } | Head::Want, _) => Self::AntiEntropy,
-            (Head::Delta, [Item::More(More::State(message))]) => Self::State(message),
-            (Head::Delta, [Item::More(More::Exit(notice))]) => Self::Exit(notice),
-            (Head::Delta, [Item::More(More::Reachability(_)), Item::Record(_), ..]) => {
+            (Head::Delta, [Item::Extension(Extension::State(message))]) => Self::State(message),
+            (Head::Delta, [Item::Extension(Extension::Exit(notice))]) => Self::Exit(notice),
+            (Head::Delta, [Item::Extension(Extension::Reachability(_)), Item::Record(_), ..]) => {
                 Self::UnreachableMembers
             }
             (Head::Delta, [Item::Record(record)])
@@ -96,7 +96,7 @@ impl<'a> Incoming<'a> {
                 Self::Excluded(record)
             }
             (Head::Delta, _) => Self::Updates,
-            (Head::Quorum(envelope), [Item::More(More::Batch(batch))]) => {
+            (Head::Quorum(envelope), [Item::Extension(Extension::Batch(batch))]) => {
                 Self::Quorum { envelope, batch: &batch.messages }
             }
             (Head::Quorum(envelope), _) => Self::Quorum { envelope, batch: &[] },

@@ -12,7 +12,7 @@ use crate::core::membership::members::Merged;
 use crate::core::types::identity::{Identity, InstanceId, Key};
 use crate::core::types::record::Record;
 use crate::core::types::view::{ClusterId, Epoch};
-use crate::wire::{self, Caller, DATAGRAM_MAX, Frame, Head, History, Item, Reject, Tag};
+use crate::wire::{self, Caller, ClusterIdItem, DATAGRAM_MAX, Frame, Head, Item, Reject, Tag};
 
 /// A datagram of another cluster is answered only if it is longer than this, and so longer than the
 /// 25-byte answer.
@@ -127,16 +127,16 @@ impl Node {
         from: SocketAddr,
         frame: &Frame,
         sender: &Record,
-        cluster: Option<History>,
+        cluster: Option<ClusterIdItem>,
     ) -> bool {
-        let Some(History { genesis: Some(theirs), .. }) = cluster else { return false };
+        let Some(ClusterIdItem { cluster_id: Some(theirs), .. }) = cluster else { return false };
         let ours = self.membership.adopt_cluster_id(&self.cx, theirs);
         if ours == theirs {
             // A cluster id proves that view 0 exists, so this node must not bootstrap another.
-            self.voting.note_cluster_epoch(Some(Epoch::GENESIS));
+            self.voting.note_cluster_epoch(Some(Epoch::FIRST));
             return false;
         }
-        self.reply(from, frame, &Head::Refused(Refusal::OtherCluster { genesis: ours }));
+        self.reply(from, frame, &Head::Refused(Refusal::OtherCluster { cluster_id: ours }));
         self.report_foreign(from, frame.from, theirs);
         let (voting, mut env) = self.voting_and_surroundings();
         voting.warn_foreign_voter(&mut env, (from, frame.from.tag()), &sender.identity.id);
@@ -147,9 +147,10 @@ impl Node {
     fn report_foreign(&mut self, by: SocketAddr, instance: InstanceId, cluster_id: ClusterId) {
         let is_new = self.lifecycle.note_foreign_node(instance);
         if is_new {
-            self.cx
-                .events
-                .push(Event::Refused { by, reason: Refusal::OtherCluster { genesis: cluster_id } });
+            self.cx.events.push(Event::Refused {
+                by,
+                reason: Refusal::OtherCluster { cluster_id: cluster_id },
+            });
         }
     }
 
@@ -166,7 +167,7 @@ impl Node {
                 }
                 return;
             }
-            #[cfg(feature = "seal")]
+            #[cfg(feature = "crypto")]
             Reject::Flags if let Some(entry) = crate::crypto::Sealer::entry_of(bytes) => {
                 Event::KeyUnknown { from, entry }
             }
@@ -191,7 +192,7 @@ impl Node {
     fn refusal_for(&mut self, record: &Record, liveness: Liveness, fresh: bool) -> Option<Refusal> {
         let view = self.voting.view();
         if let Some(highest) = self.membership.rolled_back_from(view, &record.identity, fresh) {
-            return Some(Refusal::Rewound { highest });
+            return Some(Refusal::RolledBack { highest });
         }
         if let Some(known) = self.membership.conflicting_record(record) {
             let Identity { incarnation, boot, .. } = &known.identity;
@@ -205,8 +206,8 @@ impl Node {
                 return Some(Refusal::Incarnation { highest: *incarnation });
             }
         }
-        if let Some(highest) = self.membership.below_floor(view, record) {
-            return Some(Refusal::BelowFloor { highest });
+        if let Some(highest) = self.membership.below_low_water_mark(view, record) {
+            return Some(Refusal::BelowLowWaterMark { highest });
         }
         // A record with this node's own name is judged when it is merged.
         if record.identity.id == self.cx.identity.id {
@@ -263,7 +264,7 @@ impl Node {
         }
         self.handle_observed_addr(from, frame, record, observed);
         self.update_lost_addr(from, frame.from);
-        if let Some(History { genesis: cluster_id, unknown: true }) = cluster {
+        if let Some(ClusterIdItem { cluster_id, unknown: true }) = cluster {
             self.identify_to(from, frame, None);
             let undecided = caller(items).is_some_and(|caller| !caller.joined) && is_stranger;
             if (cluster_id.is_none() && self.membership.has_cluster_id())
@@ -289,18 +290,18 @@ impl Node {
         }
         self.seeds.note_refusal();
         self.seeds.note_rejection(by);
-        if let Refusal::BelowFloor { highest } = reason
-            && self.voting.ignores_floor_refusal(highest)
+        if let Refusal::BelowLowWaterMark { highest } = reason
+            && self.voting.ignores_low_water_refusal(highest)
         {
             self.cx.counters.senseless += 1;
-            if self.voting.outlives_floor(highest) {
+            if self.voting.outlives_low_water_mark(highest) {
                 // The refuser does not know this node and may refuse all that do. Without this
                 // reply, the partition might never heal.
                 self.membership.welcome(&mut self.cx, by, frame.from, DATAGRAM_MAX, false);
             }
             return;
         }
-        if let Refusal::OtherCluster { genesis: cluster_id } = reason {
+        if let Refusal::OtherCluster { cluster_id } = reason {
             return self.report_foreign(by, frame.from, cluster_id);
         }
         // Without voters nobody is evicted, so a higher incarnation is that of a namesake too.

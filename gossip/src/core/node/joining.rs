@@ -34,7 +34,7 @@ impl Node {
             return Some(true);
         }
         // Only the member list can tell whether a dead member runs again, however late it comes.
-        let has_tombstone = self.view().is_some_and(|view| view.gone.get(id).is_some());
+        let has_tombstone = self.view().is_some_and(|view| view.tombstones.get(id).is_some());
         let is_joining = self.health.is_joining(now)
             || self.seeds.is_catching_up(&self.cx, now)
             || (has_tombstone && !self.knows_members(now));
@@ -44,7 +44,8 @@ impl Node {
     /// The highest incarnation of `id` that this node knows of, running or not.
     pub(crate) fn newest_incarnation(&self, id: &NodeId) -> Option<Incarnation> {
         let record = self.membership.members.record(id.key()).filter(|it| it.identity.id == *id);
-        let gone = self.view().and_then(|view| view.gone.get(id)).map(|gone| gone.incarnation);
+        let gone =
+            self.view().and_then(|view| view.tombstones.get(id)).map(|gone| gone.incarnation);
         record.map(|it| it.identity.incarnation).max(gone)
     }
 
@@ -63,7 +64,7 @@ impl Node {
     /// be the seed of a running cluster, so it waits for the others to find it.
     pub(crate) fn knows_members(&self, now: Duration) -> bool {
         let has_other_voters = self.view().is_some_and(|view| {
-            view.electorate.voters.iter().any(|(_, name)| *name != self.cx.identity.id)
+            view.voter_config.voters.iter().any(|(_, name)| *name != self.cx.identity.id)
         });
         self.seeds.has_caught_up() || (self.seeds.seems_first(&self.cx, now) && !has_other_voters)
     }

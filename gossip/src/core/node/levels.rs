@@ -37,10 +37,11 @@ impl Node {
         now.min(self.cx.timers.next().unwrap_or_default()).max(self.cx.now.boot)
     }
 
-    /// Whether a name without a level may still get one, because this process has only just started.
+    /// Whether a name without a level may still get one, because this process has only just
+    /// started.
     #[cfg(feature = "tokio")]
     pub(crate) fn awaits_level(&self, id: &NodeId) -> bool {
-        let has_tombstone = self.view().is_some_and(|view| view.gone.get(id).is_some());
+        let has_tombstone = self.view().is_some_and(|view| view.tombstones.get(id).is_some());
         self.health.is_joining(self.cx.now.boot)
             && *id != self.cx.identity.id
             && (has_tombstone || !self.is_ready())

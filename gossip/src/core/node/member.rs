@@ -20,9 +20,10 @@ pub struct Member {
     ///
     /// - An [unreachable](crate::Event::Unreachable) member is [`Opinion::Suspect`].
     /// - So is any member, including this node, that is [partially
-    ///   connected](crate::pool#members-that-only-some-can-reach), and a member on the other side of
-    ///   a [partial partition](crate::pool#partial-partitions).
-    /// - A member that is not a neighbour is [`Opinion::Unsure`] while this node hears no other node.
+    ///   connected](crate::pool#members-that-only-some-can-reach), and a member on the other side
+    ///   of a [partial partition](crate::pool#partial-partitions).
+    /// - A member that is not a neighbour is [`Opinion::Unsure`] while this node hears no other
+    ///   node.
     /// - An [unconfirmed](crate::member::Health) member is `Unsure`, or `Suspect` if it has a link.
     /// - The opinion is `None` for a neighbour that only relays have ever reached.
     pub opinion: Option<Opinion>,
@@ -130,7 +131,7 @@ mod tests {
 
     #[test]
     fn a_running_unsuspected_member_takes_work_even_without_a_majority() {
-        let epoch = Epoch::GENESIS;
+        let epoch = Epoch::FIRST;
         assert!(member(|_| {}));
         assert!(member(|m| m.verdict = Verdict::Undecided));
         assert!(member(|m| (m.opinion, m.link) = (None, None)));

@@ -68,7 +68,7 @@ use crate::core::types::record::{Record, Status};
 use crate::core::types::time::{Moment, Now};
 use crate::core::types::view::View;
 use crate::core::voting::Voting;
-use crate::wire::{self, Heartbeat, Item, More};
+use crate::wire::{self, Extension, Heartbeat, Item};
 
 /// What a node needs to start.
 #[derive(Debug, Clone)]
@@ -147,10 +147,10 @@ impl Node {
 
     fn assemble(now: Now, setup: Setup) -> Self {
         let Setup { config, identity, addr, seeds, metadata, mut durable, rng_seed } = setup;
-        let abandoned = durable.view.take_if(|view| Some(view.genesis) == config.abandoned);
+        let abandoned = durable.view.take_if(|view| Some(view.cluster_id) == config.abandoned);
         if abandoned.is_some() {
             // The vouchers given in the abandoned cluster must still expire (V3).
-            durable = Durable { vouch_for_max: durable.vouch_for_max, ..Durable::default() };
+            durable = Durable { lease_length_max: durable.lease_length_max, ..Durable::default() };
         }
         let record = Record {
             identity: identity.clone(),
@@ -184,7 +184,7 @@ impl Node {
         node.cx.events.push(Event::Started { incarnation: node.cx.identity.incarnation });
         node.cx.events.extend(abandoned.map(|view| Event::HistoryAbandoned { view }));
         if let Some(view) = node.quorum().view().cloned() {
-            node.membership.set_cluster_id(view.genesis);
+            node.membership.set_cluster_id(view.cluster_id);
             node.check_lease_owners(&view);
             node.cx.events.push(Event::View { view: view.clone() });
             node.check_lease_length(&view);
@@ -376,7 +376,7 @@ impl Node {
     /// Takes a clock sample from a heartbeat. This path must not allocate.
     fn handle_peer_clock(&mut self, at: usize, beat: &Heartbeat, asked: Moment, items: &[Item]) {
         let time = items.iter().find_map(|item| match item {
-            Item::More(More::Time(time)) => Some(time),
+            Item::Extension(Extension::Time(time)) => Some(time),
             _ => None,
         });
         let key = self.detection.peers()[at].key;

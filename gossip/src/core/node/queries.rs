@@ -292,7 +292,7 @@ impl Node {
     #[cfg(feature = "tokio")]
     pub(crate) fn has_left(&self, id: &NodeId, incarnation: Incarnation) -> bool {
         let is_decided = matches!(self.verdict(id), Verdict::Left { .. })
-            && self.view().is_some_and(|view| view.is_gone(id, incarnation));
+            && self.view().is_some_and(|view| view.has_tombstone(id, incarnation));
         is_decided || self.membership.members.leave_record(id.key()).is_some()
     }
 

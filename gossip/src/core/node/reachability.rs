@@ -11,7 +11,7 @@ use crate::core::membership::members::Merged;
 use crate::core::types::identity::{InstanceId, Key, NodeId};
 use crate::core::types::time::Now;
 use crate::input_error::CommandError;
-use crate::wire::{Item, More, Reachability};
+use crate::wire::{Extension, Item, Reachability};
 
 /// How long an observer goes on publishing its doubt about an unreachable member. By then every
 /// other node has made its own check, even in a large cluster.
@@ -81,7 +81,7 @@ impl Node {
     /// verdict.
     pub(super) fn on_unreachable_members(&mut self, items: &[Item]) {
         for pair in items.chunks(2) {
-            if let [Item::More(More::Reachability(_)), Item::Record(record)] = pair
+            if let [Item::Extension(Extension::Reachability(_)), Item::Record(record)] = pair
                 && self.is_voter()
             {
                 let merged = self.learn_record(record, false);

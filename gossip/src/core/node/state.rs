@@ -17,7 +17,7 @@ use crate::core::state::{
 };
 use crate::core::types::identity::{Identity, InstanceId, Key};
 use crate::core::types::time::Now;
-use crate::wire::{DATAGRAM_MAX, Encoder, Frame, Head, Item, More, StateMessage};
+use crate::wire::{DATAGRAM_MAX, Encoder, Extension, Frame, Head, Item, StateMessage};
 
 /// In heartbeat intervals: how long a node that is catching up waits for the first heartbeat of a
 /// new neighbour. With less, a few lost heartbeats would let it finish without that neighbour. With
@@ -232,8 +232,8 @@ impl Node {
         let mut rounds = None;
         for item in items {
             match item {
-                Item::More(More::StateSummary(item)) => summary = Some(*item),
-                Item::More(More::StateRounds(item)) => rounds = Some(*item),
+                Item::Extension(Extension::StateSummary(item)) => summary = Some(*item),
+                Item::Extension(Extension::StateRounds(item)) => rounds = Some(*item),
                 _ => {}
             }
         }
@@ -319,7 +319,8 @@ impl Node {
             // A message for a peer that has been removed is dropped.
             if let Some((to, tag)) = detection.route(instance) {
                 let mut encoder = Encoder::new(&cx.config, buf, cx.instance, tag, &Head::Delta);
-                let fits = encoder.push(&Item::More(More::State(StateMessage(Box::new(message)))));
+                let fits = encoder
+                    .push(&Item::Extension(Extension::State(StateMessage(Box::new(message)))));
                 debug_assert!(fits, "the limits of the messages leave room");
                 return Some(Transmit { to, len: encoder.finish() });
             }

@@ -113,7 +113,7 @@ impl Node {
         // The cluster id keeps other clusters out from now on.
         self.membership.stop_awaiting_seeds();
         // A sole voter may have no other node to catch up with.
-        if view.electorate.voters.keys().eq([&self.cx.identity.storage]) {
+        if view.voter_config.voters.keys().eq([&self.cx.identity.storage]) {
             self.become_ready();
         }
     }

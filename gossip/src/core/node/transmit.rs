@@ -4,8 +4,8 @@ use super::Node;
 use crate::core::context::outbox::{Outgoing, Transmit};
 use crate::core::types::identity::InstanceId;
 use crate::wire::{
-    Count, DATAGRAM_MAX, Encoder, Head, Heartbeat, HeartbeatInterval, Item, Micros, More, Pace,
-    Survey, Tag,
+    Count, DATAGRAM_MAX, Encoder, Extension, Head, Heartbeat, HeartbeatInterval, Item, Micros,
+    Pace, Survey, Tag,
 };
 
 impl Node {
@@ -75,7 +75,7 @@ impl Node {
             interval,
             ack: peer.silence.ack(self.cx.now.into()),
             ack_lag,
-            standing: self.voting.quorum_status(),
+            quorum_status: self.voting.quorum_status(),
             epoch: self.view().map(|view| view.epoch),
             returning: !peer.neighbour,
             voucher,
@@ -86,15 +86,15 @@ impl Node {
             Encoder::new(&self.cx.config, buf, self.cx.instance, instance.tag(), &head);
 
         if let Some(pace) = pace {
-            encoder.push(&Item::More(More::Pace(pace)));
+            encoder.push(&Item::Extension(Extension::Pace(pace)));
         }
         if let Some(summary) =
             self.state.replicator.as_ref().and_then(|state| state.summary(instance))
         {
-            encoder.push(&Item::More(More::StateSummary(summary)));
+            encoder.push(&Item::Extension(Extension::StateSummary(summary)));
         }
         if let Some(rounds) = self.state.catch_up.rounds() {
-            encoder.push(&Item::More(More::StateRounds(rounds)));
+            encoder.push(&Item::Extension(Extension::StateRounds(rounds)));
         }
         // Each update is sent a limited number of times, so none is spent on a peer that may be
         // dead.
@@ -111,7 +111,7 @@ impl Node {
             && let Some(time) = self.clocks.time_to_relay(&self.cx, self.voting.view())
         {
             // Updates have priority. If the time does not fit, the next survey carries it.
-            encoder.push(&Item::More(More::Time(time)));
+            encoder.push(&Item::Extension(Extension::Time(time)));
         }
         if peer.is_trusted() {
             let time = (now, self.cx.config.interval);

@@ -23,7 +23,7 @@ impl Node {
         before: Option<&View>,
         decided_here: bool,
     ) {
-        self.membership.set_cluster_id(view.genesis);
+        self.membership.set_cluster_id(view.cluster_id);
         self.voting.report_decided(&mut self.cx, &self.membership, view, before);
         self.check_lease_owners(view);
         self.with_health(|health, reader| health.on_view(reader, view));
@@ -38,14 +38,14 @@ impl Node {
         self.note_restored(view, before);
         let (voting, mut env) = self.voting_and_surroundings();
         voting.disseminate_view(&mut env, view, before, decided_here);
-        if before.is_none_or(|before| before.electorate.since != view.electorate.since) {
+        if before.is_none_or(|before| before.voter_config.since != view.voter_config.since) {
             self.update_neighbours();
             self.clocks.refresh(&self.cx, &self.detection, Some(view));
         }
         self.membership.changed(&mut self.cx);
         self.on_left_decided(view);
         self.cx.events.push(Event::View { view: view.clone() });
-        if before.is_none_or(|before| before.vouch_for != view.vouch_for) {
+        if before.is_none_or(|before| before.lease_length != view.lease_length) {
             self.check_lease_length(view);
         }
         self.update_health();
@@ -54,7 +54,7 @@ impl Node {
     /// Removes the members for which `view` has a new tombstone.
     fn remove_gone(&mut self, view: &View, before: Option<&View>) {
         let mut removed = BTreeMap::new();
-        for (id, tombstone) in view.gone.iter() {
+        for (id, tombstone) in view.tombstones.iter() {
             if view.is_new_since(tombstone.epoch, before)
                 && *id != self.cx.identity.id
                 && let Some(Slot { record, .. }) = self.membership.members.listed(id.key())
@@ -80,9 +80,9 @@ impl Node {
     /// Reports a decided lease length that does not suit this node's heartbeat interval, so that
     /// its leases would keep expiring.
     pub(super) fn check_lease_length(&mut self, view: &View) {
-        let length = view.vouch_for.get();
+        let length = view.lease_length.get();
         self.cx.deaf_after = self.cx.config.deaf_after.max(length);
-        if let Err(problem) = self.cx.config.quorum_settings().check_lease(length) {
+        if let Err(problem) = self.cx.config.quorum_settings().check_lease_length(length) {
             self.cx.events.push(Event::LeaseLengthUnfit { length, problem });
         }
     }

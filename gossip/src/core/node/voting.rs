@@ -88,8 +88,8 @@ impl Node {
                 Some(Effect::Adopted { view, before, decided_here }) => {
                     self.on_adopted(&view, before.as_deref(), decided_here);
                 }
-                Some(Effect::BelowFloor { floor: highest }) => {
-                    self.report_refusal(self.record().addr, Refusal::BelowFloor { highest });
+                Some(Effect::BelowLowWaterMark { low_water_mark: highest }) => {
+                    self.report_refusal(self.record().addr, Refusal::BelowLowWaterMark { highest });
                 }
                 None => return,
             }

@@ -93,7 +93,7 @@ fn random_peers(seed: u64) -> Vec<Peer> {
 
 #[test]
 fn a_brief_suspicion_changes_nothing_and_a_lasting_one_removes_the_member() {
-    let suspended = Member { verdict: Verdict::Suspended { epoch: Epoch::GENESIS }, ..member("b") };
+    let suspended = Member { verdict: Verdict::Suspended { epoch: Epoch::FIRST }, ..member("b") };
     for doubted in [suspected(member("b")), suspended] {
         let mut tracker = pair(Filter::default());
         let (well, ill) = ([member("a"), member("b")], [member("a"), doubted]);
@@ -123,7 +123,7 @@ fn the_hold_time_lets_in_no_member_that_was_kept_out() {
 
 #[test]
 fn a_member_that_is_gone_or_wants_no_work_is_removed_at_once() {
-    let epoch = Epoch::GENESIS;
+    let epoch = Epoch::FIRST;
     let status = |status| {
         let mut member = member("b");
         Arc::make_mut(&mut member.record).status = status;

@@ -152,7 +152,6 @@ pub struct Opinions {
     /// Counts the observer's changes to this set.
     pub version: Version,
     /// The opinions other than *trust*.
-    #[doc(alias = "opinions")]
     pub doubts: Doubts,
 }
 

@@ -51,8 +51,8 @@ pub enum Denial {
     /// The lease table is full.
     Full,
     /// An earlier incarnation of the node that wants to leave still holds a lease.
-    #[doc(alias = "EarlierIncarnation")]
-    EarlierLife,
+    #[serde(rename = "EarlierLife")]
+    EarlierIncarnation,
     /// The list of voters is empty.
     Voters,
     /// The request changes nothing: the voters (with their storage ids) or the lease length are

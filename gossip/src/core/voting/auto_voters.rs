@@ -66,20 +66,20 @@ impl Voting {
     /// Starts or continues a change of voters, if one is due. Called once per interval. Returns
     /// whether there may be [effects](Self::poll_effect).
     pub(crate) fn choose_voters(&mut self, env: &mut Surroundings<'_>, view: &View) -> bool {
-        if !self.chooses_voters(env.cx) || !view.electorate.votes(&env.cx.identity.storage) {
+        if !self.chooses_voters(env.cx) || !view.voter_config.votes(&env.cx.identity.storage) {
             return false;
         }
         let now = env.cx.now.boot;
         let auto = &mut self.auto_voters;
-        if auto.configuration != view.electorate.since {
-            auto.configuration = view.electorate.since;
+        if auto.configuration != view.voter_config.since {
+            auto.configuration = view.voter_config.since;
             auto.wanted = None;
             auto.asked = None;
         }
         auto.skipped.retain(|(_, until)| now < *until);
         let is_idle = auto.wanted.is_none() && !env.membership.is_full_mesh();
         // A change that is under way must end before the next one starts.
-        if view.electorate.next.is_some()
+        if view.voter_config.next.is_some()
             || (is_idle && !env.detection.schedule.seq().is_multiple_of(IDLE_INTERVALS))
         {
             return false;
@@ -134,7 +134,7 @@ impl Voting {
 
     /// The fewest voters to choose. A crashed process never returns with its vote, but a disk may.
     fn fewest_voters(&self, view: &View, one_is_leaving: bool) -> usize {
-        let current = view.electorate.voters.len();
+        let current = view.voter_config.voters.len();
         match self.quorum.store() {
             Some(_) => 1,
             None if one_is_leaving => current.min(EMBEDDED_VOTERS_MIN),
@@ -151,7 +151,7 @@ impl Voting {
         let mut rank = None;
         let mut healthy = 0;
         for (name, condition) in health.voters {
-            if condition != VoterCondition::Well {
+            if condition != VoterCondition::Healthy {
                 let since = time_of(&earlier, &name).unwrap_or(env.cx.now.boot);
                 self.auto_voters.unhealthy.push((name, since));
                 continue;
@@ -170,7 +170,7 @@ impl Voting {
     fn wanted_voters(&self, env: &Surroundings<'_>, view: &View) -> Option<(Names, Duration)> {
         let config = &env.cx.config;
         let is_leaving = view
-            .electorate
+            .voter_config
             .voters
             .iter()
             .any(|(_, name)| voter_mark(env.membership, name) == Some(LEAVING));
@@ -178,7 +178,7 @@ impl Voting {
         // Otherwise a voter is replaced after its eviction and the next grant, which a joint
         // configuration would delay.
         let delay = if self.has_store() || is_leaving {
-            let usual = view.vouch_for.get() + 2 * config.ballot_timeout;
+            let usual = view.lease_length.get() + 2 * config.ballot_timeout;
             usual.max(FAILOVER_REQUESTS * self.store_latency(env.cx))
         } else {
             config.replace_voter_after
@@ -188,7 +188,7 @@ impl Voting {
             // A change needs a reply from every voter that stays.
             return None;
         }
-        let current = view.electorate.voters.len();
+        let current = view.voter_config.voters.len();
         let chosen = choose(&self.candidates(env, view), self.fewest_voters(view, is_leaving))?;
         if chosen.len() == current && chosen.iter().all(|voter| voter.votes) {
             return None;
@@ -211,7 +211,7 @@ impl Voting {
         let mut candidates = Vec::new();
         for (key, Slot { record, .. }) in env.membership.members.iter() {
             let name = &record.identity.id;
-            let votes = view.electorate.votes(&record.identity.storage);
+            let votes = view.voter_config.votes(&record.identity.storage);
             // A voter keeps its place until the voters' health says otherwise, but a newcomer must
             // be beyond doubt.
             let is_healthy = if votes {
@@ -256,7 +256,7 @@ impl Voting {
         };
         if let Some((names, _)) = auto.asked.take_if(|(_, since)| now >= *since + timeout) {
             for name in names.keys() {
-                let votes = view.electorate.voters.iter().any(|(_, voter)| voter == name);
+                let votes = view.voter_config.voters.iter().any(|(_, voter)| voter == name);
                 if !votes && !self.quorum.is_enlisted(name) {
                     auto.skipped.push((name.clone(), now + SETTLE_INTERVALS * config.interval));
                 }

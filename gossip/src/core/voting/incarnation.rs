@@ -27,14 +27,14 @@ impl Voting {
         self.quorum.disable_storage();
     }
 
-    /// Whether to ignore a refusal that rests only on the low-water mark `floor`.
-    pub(crate) fn ignores_floor_refusal(&mut self, floor: Incarnation) -> bool {
-        self.quorum.ignores_floor_refusal(floor)
+    /// Whether to ignore a refusal that rests only on the low-water mark `low_water_mark`.
+    pub(crate) fn ignores_low_water_refusal(&mut self, low_water_mark: Incarnation) -> bool {
+        self.quorum.ignores_low_water_refusal(low_water_mark)
     }
 
     /// Whether this incarnation is known to go on although the low-water mark has passed it.
-    pub(crate) fn outlives_floor(&self, floor: Incarnation) -> bool {
-        self.quorum.outlives_floor(floor)
+    pub(crate) fn outlives_low_water_mark(&self, low_water_mark: Incarnation) -> bool {
+        self.quorum.outlives_low_water_mark(low_water_mark)
     }
 
     /// The state with which another process keeps this node's leases. `None` if it holds none.

@@ -31,13 +31,13 @@ impl Voting {
         let acceptable = addressed || (frame.to == Tag::default() && !request);
         let known = env.membership.members.by_instance(frame.from);
         // An evicted voter keeps its vote. Any other unknown sender must join first.
-        let voter = self.view().is_some_and(|view| view.electorate.vouches(&envelope.from));
+        let voter = self.view().is_some_and(|view| view.voter_config.vouches(&envelope.from));
         // A node of another cluster is never a member, but may report that this node duplicates
         // that cluster (I5).
         let foreign = addressed
-            && matches!(envelope.message, Message::Misfounded { .. })
+            && matches!(envelope.message, Message::BootstrapConflict { .. })
             && self.view().is_some()
-            && env.cx.config.abandoned != Some(envelope.genesis);
+            && env.cx.config.abandoned != Some(envelope.cluster_id);
         let authentic = match known.and_then(|key| env.membership.identity(key)) {
             Some(member) => member.storage == envelope.from,
             None => voter || foreign,
@@ -61,7 +61,7 @@ impl Voting {
         }
         let sender = match (&envelope.message, known) {
             // Only replies from the polled observers count, so the quorum must know the member.
-            (Message::Testimony { .. }, Some(key)) => Recipient::Member(key),
+            (Message::ObserverReply { .. }, Some(key)) => Recipient::Member(key),
             _ => Recipient::Sender(from, frame.from.tag()),
         };
         if addressed {
@@ -111,7 +111,7 @@ impl Voting {
         let unbatched =
             env.mass_failure.batch(env.cx, env.detection.peers(), (addr, tag), envelope.message);
         if let Some(message) = unbatched {
-            if matches!(message, Message::Inquire { .. }) {
+            if matches!(message, Message::ObserverPoll { .. }) {
                 env.cx.budget.charge(Work::Polls);
             }
             env.cx.send(addr, tag, &Head::Quorum(Box::new(Envelope { message, ..envelope })), &[]);
@@ -120,7 +120,7 @@ impl Voting {
 
     /// A voter's address as a member, or else its last known one.
     fn route_to_voter(&self, env: &Surroundings<'_>, storage: StorageId) -> Option<Route> {
-        let config = &self.view()?.electorate;
+        let config = &self.view()?.voter_config;
         let key = match config.voters.get(&storage) {
             Some(name) => name.key(),
             None => config.next.as_ref()?.get(&storage)?.key(),
@@ -181,7 +181,11 @@ impl Voting {
             .contains(&name.key())
             && let Some(names) = names_of([name])
         {
-            self.send_quorum(env, Recipient::Sender(addr, tag), Message::Misfounded { names });
+            self.send_quorum(
+                env,
+                Recipient::Sender(addr, tag),
+                Message::BootstrapConflict { names },
+            );
         }
     }
 

@@ -82,7 +82,7 @@ pub(crate) enum Effect {
     /// A new view has been stored.
     Adopted { view: Arc<View>, before: Option<Arc<View>>, decided_here: bool },
     /// The low-water mark has passed this incarnation, which may have been evicted.
-    BelowFloor { floor: Incarnation },
+    BelowLowWaterMark { low_water_mark: Incarnation },
 }
 
 impl Voting {
@@ -183,9 +183,11 @@ impl Voting {
                 Output::Adopted { view, before, decided_here } => {
                     return Some(Effect::Adopted { view, before, decided_here });
                 }
-                Output::BelowFloor { floor } => return Some(Effect::BelowFloor { floor }),
+                Output::BelowLowWaterMark { low_water_mark } => {
+                    return Some(Effect::BelowLowWaterMark { low_water_mark });
+                }
                 Output::Send { to, message } => self.send_quorum(env, to, message),
-                Output::Call { member, question } => self.probe_for_poll(env, member, question),
+                Output::Probe { member, question } => self.probe_for_poll(env, member, question),
                 Output::Event(event) => {
                     env.cx.counters.note(&event);
                     env.cx.events.push(event);

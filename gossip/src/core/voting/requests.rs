@@ -57,7 +57,7 @@ impl Voting {
         membership: &Membership,
     ) -> Result<bool, CommandError> {
         let view = self.view().ok_or(CommandError::Behind)?;
-        if view.cluster_version() >= Minor::LEVEL {
+        if view.cluster_version() >= Minor::CLUSTER_VERSION {
             return Ok(false);
         }
         let version = cluster_version::supported_by_voters(view, membership);

@@ -133,7 +133,7 @@ impl Voting {
 
     /// The epoch at which the current voter configuration began.
     fn voter_configuration(&self) -> Option<Epoch> {
-        Some(self.view()?.electorate.since)
+        Some(self.view()?.voter_config.since)
     }
 
     /// Tells the engine whether this node is willing to vote, and whether it lacks a majority of
@@ -170,7 +170,7 @@ impl Voting {
 
     fn hears_willing_majority(&self, env: &Surroundings<'_>) -> bool {
         let Some(view) = self.view() else { return false };
-        let voters = &view.electorate.voters;
+        let voters = &view.voter_config.voters;
         let willing = voters.iter().enumerate().filter(|(at, (_, name))| {
             // A voter with a full table of peers never answers this node, although it runs. The
             // neighbours' reports then decide.
@@ -195,7 +195,7 @@ impl Voting {
         let is_unfit = self.has_store()
             && self
                 .view()
-                .is_some_and(|view| view.vouch_for.get() + 2 * read_period(grace) > grace);
+                .is_some_and(|view| view.lease_length.get() + 2 * read_period(grace) > grace);
         let current = env.membership.own().metadata.value(Metadata::VOTER);
         let wanted = match current {
             _ if env.is_leaving() && self.is_voter(env.cx) => Some(LEAVING),

@@ -55,7 +55,8 @@ impl Voting {
 
     /// Whether a leaving node has nothing more to wait for, now that it has stored `view`.
     pub(crate) fn has_settled_leave(&self, cx: &Context, view: &View) -> bool {
-        let is_recorded = view.is_gone(&cx.identity.id, cx.identity.incarnation) || self.is_idle();
+        let is_recorded =
+            view.has_tombstone(&cx.identity.id, cx.identity.incarnation) || self.is_idle();
         is_recorded && !self.awaits_successor()
     }
 
@@ -66,7 +67,7 @@ impl Voting {
         if !self.chooses_voters(env.cx) || !self.is_voter(env.cx) {
             return false;
         }
-        let length = view.vouch_for.get();
+        let length = view.lease_length.get();
         let now = env.cx.now.boot;
         self.voter_leave = VoterLeave::Waiting(now + REPLACE_LEASES * length);
         env.lifecycle

@@ -14,7 +14,7 @@ use crate::core::voting::status::voter_monitor::HealthSources;
 
 impl Voting {
     pub(crate) fn is_voter(&self, cx: &Context) -> bool {
-        self.view().is_some_and(|view| view.electorate.vouches(&cx.identity.storage))
+        self.view().is_some_and(|view| view.voter_config.vouches(&cx.identity.storage))
     }
 
     /// The current and next voters or, before bootstrap, the initial voters.
@@ -49,7 +49,7 @@ impl Voting {
         if self.is_voter(cx)
             && let Some(view) = self.view()
         {
-            for (&storage, name) in view.electorate.voters.iter() {
+            for (&storage, name) in view.voter_config.voters.iter() {
                 let key = name.key();
                 if membership.runs_from(key, storage) {
                     continue;
@@ -114,7 +114,7 @@ impl Voting {
         );
         if cx.config.readmit_voters
             && quorum.requested_voters().is_none()
-            && view.electorate.next.is_none()
+            && view.voter_config.next.is_none()
             && let Some(names) = health.to_readmit(cx, view, membership)
         {
             quorum.change_voters(names);

@@ -45,7 +45,7 @@ impl Voting {
     /// The voucher for the receiver of a heartbeat, if this node is a voter and has heard the
     /// receiver.
     pub(crate) fn write_voucher(&mut self, env: &Surroundings<'_>, at: usize) -> Option<Voucher> {
-        let cluster_id = self.view()?.genesis;
+        let cluster_id = self.view()?.cluster_id;
         let peer = &env.detection.peers()[at];
         if !peer.rate.wants_vouchers() {
             return None;
@@ -53,13 +53,13 @@ impl Voting {
         let receipt = peer.silence.read_at()?;
         let receiver = env.membership.identity(peer.key)?;
         if receiver.instance_id() != peer.instance
-            || !self.quorum.has_seen_floor(receiver, peer.notes.views.stored())
+            || !self.quorum.has_seen_low_water_mark(receiver, peer.notes.views.stored())
         {
             return None;
         }
         let (voter_config, length) = self.quorum.vouch(receiver, receipt)?;
         let bond = voucher_binding(cluster_id, env.cx.instance, peer.instance);
-        Some(Voucher { bond, electorate: voter_config, length })
+        Some(Voucher { bond, voter_config, length })
     }
 
     /// Counts a voucher that came with the acknowledgement of a heartbeat sent at `sent`.
@@ -76,14 +76,14 @@ impl Voting {
             return;
         }
         // The voucher is from another cluster, or for another incarnation.
-        if voucher.bond != voucher_binding(view.genesis, peer.instance, env.cx.instance) {
+        if voucher.bond != voucher_binding(view.cluster_id, peer.instance, env.cx.instance) {
             env.cx.counters.senseless += 1;
             return;
         }
         if let Some(voter) = env.membership.identity(peer.key)
             && voter.instance_id() == peer.instance
         {
-            self.quorum.handle_voucher(voter.storage, voucher.electorate, voucher.length, sent);
+            self.quorum.handle_voucher(voter.storage, voucher.voter_config, voucher.length, sent);
         }
     }
 }

@@ -15,7 +15,7 @@ use crate::core::crypto::Sealer;
 use crate::driver::error::KeyFileError;
 use crate::driver::key_file::KeyFile;
 use crate::input_error::shown_as_messages;
-use crate::wire::{Encoder, ExitNotice, Head, Item, Minor, More, Tag};
+use crate::wire::{Encoder, ExitNotice, Extension, Head, Item, Minor, Tag};
 use crate::{Config, Identity};
 
 /// The most bytes that are read. That is far above any real file, which would count as damaged if
@@ -204,7 +204,7 @@ impl Proof {
         let mut plain = [0; DATAGRAM_MAX];
         let mut encoder =
             Encoder::new(&config, &mut plain, sender.instance_id(), Tag::default(), &Head::Delta);
-        encoder.push(&Item::More(More::Exit(Box::new(self.notice.clone()))));
+        encoder.push(&Item::Extension(Extension::Exit(Box::new(self.notice.clone()))));
         let len = encoder.finish();
         let mut datagrams = Vec::new();
         match key_file {

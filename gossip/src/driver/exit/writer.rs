@@ -292,7 +292,7 @@ impl ExitUpdates {
 
     /// Allocates nothing unless something has changed.
     pub(crate) fn update(&mut self, core: &Core, now: Duration) {
-        let length = core.quorum().view().map_or(Duration::ZERO, |view| view.vouch_for.get());
+        let length = core.quorum().view().map_or(Duration::ZERO, |view| view.lease_length.get());
         let compares = now >= self.due;
         if compares {
             self.due = now + Self::COMPARE_INTERVAL;

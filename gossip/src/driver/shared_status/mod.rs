@@ -173,7 +173,7 @@ mod tests {
 
     fn cell(status: &Arc<SharedStatus>) -> LeaseCell {
         let lease = LeaseName::new("db").expect("a name");
-        LeaseCell::new(status.clone(), lease, Epoch::GENESIS.next(), ClusterId(1))
+        LeaseCell::new(status.clone(), lease, Epoch::FIRST.next(), ClusterId(1))
     }
 
     const FAR: Duration = Duration::from_secs(3600);

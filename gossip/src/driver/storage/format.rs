@@ -25,7 +25,7 @@ use serde::{Deserialize, Serialize};
 use super::StateFile;
 use crate::NodeId;
 use crate::core::quorum::Durable;
-use crate::core::register::{Ballot, Ballots};
+use crate::core::register::{Acceptor, Ballot};
 use crate::core::types::identity::StorageId;
 use crate::core::types::view::{Delta, InitialVoters, LeaseLength, View};
 use crate::driver::error::StorageError;
@@ -44,25 +44,25 @@ const RAISED: u16 = 3;
 /// must agree on their encoding.
 #[derive(Serialize, Deserialize)]
 struct StoredState {
-    founders: Option<InitialVoters>,
+    initial_voters: Option<InitialVoters>,
     view: Option<Arc<View>>,
     promised: Option<Ballot>,
     accepted: Option<(Ballot, Delta)>,
-    vouch_for_max: Option<LeaseLength>,
+    lease_length_max: Option<LeaseLength>,
 }
 
 impl From<&Durable> for StoredState {
     fn from(durable: &Durable) -> Self {
-        let Durable { founders, view, ballots, vouch_for_max } = durable.clone();
-        let Ballots { promised, accepted } = ballots;
-        Self { founders, view, promised, accepted, vouch_for_max }
+        let Durable { initial_voters, view, acceptor: ballots, lease_length_max } = durable.clone();
+        let Acceptor { promised, accepted } = ballots;
+        Self { initial_voters, view, promised, accepted, lease_length_max }
     }
 }
 
 impl From<StoredState> for Durable {
     fn from(stored: StoredState) -> Self {
-        let StoredState { founders, view, promised, accepted, vouch_for_max } = stored;
-        Self { founders, view, ballots: Ballots { promised, accepted }, vouch_for_max }
+        let StoredState { initial_voters, view, promised, accepted, lease_length_max } = stored;
+        Self { initial_voters, view, acceptor: Acceptor { promised, accepted }, lease_length_max }
     }
 }
 
@@ -134,7 +134,7 @@ fn parse_body(body: &[u8]) -> Option<StateFile> {
     };
     // A later release may use the same encoding with different rules.
     let version = state.durable.view.as_ref().map_or(Minor::FIRST, |view| view.cluster_version());
-    (body.0.is_empty() && version <= Minor::LEVEL).then_some(state)
+    (body.0.is_empty() && version <= Minor::CLUSTER_VERSION).then_some(state)
 }
 
 /// The bytes that are left to read.

@@ -90,7 +90,7 @@ impl Storage {
     /// bootstrap has completed.
     pub(crate) fn abandon_founding(&mut self, fresh: StorageId) -> Result<(), StorageError> {
         if self.state.durable.view.is_some() {
-            return Err(StorageError::Founded { path: self.path.clone() });
+            return Err(StorageError::Bootstrapped { path: self.path.clone() });
         }
         self.replace(StateFile {
             storage: fresh,
@@ -107,11 +107,11 @@ impl Storage {
         cluster_id: ClusterId,
         fresh: StorageId,
     ) -> Result<(), StorageError> {
-        let Durable { view, vouch_for_max, .. } = self.state.durable.clone();
-        if view.as_ref().is_none_or(|view| view.genesis != cluster_id) {
+        let Durable { view, lease_length_max, .. } = self.state.durable.clone();
+        if view.as_ref().is_none_or(|view| view.cluster_id != cluster_id) {
             return Ok(());
         }
-        let durable = Durable { view, vouch_for_max, ..Durable::default() };
+        let durable = Durable { view, lease_length_max, ..Durable::default() };
         self.replace(StateFile { storage: fresh, durable, ..self.state.clone() })
     }
 

@@ -7,7 +7,7 @@ use super::directory::*;
 use super::*;
 use crate::Identity;
 use crate::core::quorum::{ClusterId, Delta, InitialVoters, LeaseLength, View, Voters};
-use crate::core::register::{Ballot, Ballots, Round};
+use crate::core::register::{Acceptor, Ballot, Round};
 use crate::wire::{self, Minor};
 
 const FRESH: StorageId = StorageId([7; 16]);
@@ -29,25 +29,25 @@ fn promised() -> Durable {
         }
         voters
     };
-    let vouch_for = LeaseLength::clamped(std::time::Duration::from_secs(1));
-    let genesis = View::genesis(ClusterId(0x5eed), voters(), vouch_for);
+    let lease_length = LeaseLength::clamped(std::time::Duration::from_secs(1));
+    let first = View::first(ClusterId(0x5eed), voters(), lease_length);
     let owner = Identity {
         id: id("n1"),
         storage: StorageId([1; 16]),
         incarnation: Incarnation::FIRST,
         boot: crate::core::types::identity::BootId([8; 16]),
     };
-    let view = genesis.after(&Delta::Acquire { lease: id("db"), owner, request: 1 }).expect("free");
+    let view = first.after(&Delta::Acquire { lease: id("db"), owner, request: 1 }).expect("free");
     let ballot = Ballot {
         round: Round::default(),
         proposer: StorageId([2; 16]),
         incarnation: Incarnation::FIRST,
     };
     Durable {
-        founders: Some(InitialVoters { voters: voters(), vouch_for }),
+        initial_voters: Some(InitialVoters { voters: voters(), lease_length }),
         view: Some(view),
-        ballots: Ballots { promised: Some(ballot), accepted: Some((ballot, Delta::Unseal)) },
-        vouch_for_max: Some(vouch_for),
+        acceptor: Acceptor { promised: Some(ballot), accepted: Some((ballot, Delta::AbortJoint)) },
+        lease_length_max: Some(lease_length),
     }
 }
 
@@ -136,13 +136,13 @@ fn the_format_says_that_there_is_a_higher_level() {
     };
     let low = promised();
     let view = low.view.clone().expect("a view");
-    let raise = Delta::SetVouch(view.vouch_for.at(Minor::LEVEL));
-    let (ballot, _) = low.ballots.accepted.clone().expect("accepted");
-    let accepted = Ballots { promised: Some(ballot), accepted: Some((ballot, raise.clone())) };
+    let raise = Delta::SetLeaseLength(view.lease_length.at(Minor::CLUSTER_VERSION));
+    let (ballot, _) = low.acceptor.accepted.clone().expect("accepted");
+    let accepted = Acceptor { promised: Some(ballot), accepted: Some((ballot, raise.clone())) };
     let raised = Durable { view: Some(view.after(&raise).expect("it follows")), ..low.clone() };
     assert_eq!(store(&low), 2);
     assert_eq!(
-        store(&Durable { ballots: accepted, ..low.clone() }),
+        store(&Durable { acceptor: accepted, ..low.clone() }),
         3,
         "this voter's vote may decide it"
     );
@@ -152,7 +152,7 @@ fn the_format_says_that_there_is_a_higher_level() {
     let read = open(dir.path()).expect("opens").durable().view.clone().expect("a view");
     assert_eq!(
         (read.cluster_version(), read.hash()),
-        (Minor::LEVEL, raised.view.expect("a view").hash())
+        (Minor::CLUSTER_VERSION, raised.view.expect("a view").hash())
     );
 }
 
@@ -205,8 +205,9 @@ fn a_whole_file_that_cannot_be_read_is_from_another_release_and_is_not_to_be_rem
 fn a_file_with_a_higher_cluster_version_is_refused() {
     let (dir, _) = used_dir();
     let mut durable = promised();
-    let level = u32::from(Minor::LEVEL.get() + 1) << 24;
-    let higher = Delta::SetVouch(wire::unpack(&wire::pack(&(level | 1_000))).expect("in range"));
+    let level = u32::from(Minor::CLUSTER_VERSION.get() + 1) << 24;
+    let higher =
+        Delta::SetLeaseLength(wire::unpack(&wire::pack(&(level | 1_000))).expect("in range"));
     durable.view = durable.view.map(|view| view.after(&higher).expect("it follows"));
     open(dir.path()).expect("opens").store(durable).expect("writes");
     let bytes = fs::read(dir.path().join(STATE)).expect("the state");
@@ -368,12 +369,12 @@ fn only_an_incomplete_bootstrap_can_be_aborted() {
     let mut storage = open(dir.path()).expect("opens");
     storage.next_incarnation(0).expect("writes");
     storage
-        .store(Durable { view: None, ballots: Ballots::default(), ..promised() })
+        .store(Durable { view: None, acceptor: Acceptor::default(), ..promised() })
         .expect("writes");
     storage.abandon_founding(other).expect("nothing has begun");
     assert_eq!((storage.id(), storage.durable()), (other, &Durable::default()));
     storage.store(promised()).expect("writes");
-    assert!(matches!(storage.abandon_founding(FRESH), Err(StorageError::Founded { .. })));
+    assert!(matches!(storage.abandon_founding(FRESH), Err(StorageError::Bootstrapped { .. })));
     drop(storage);
     let storage = open(dir.path()).expect("opens");
     assert_eq!((storage.id(), storage.state.incarnation), (other, 1), "the incarnation is kept");
@@ -386,14 +387,14 @@ fn abandoning_a_cluster_changes_the_storage_id() {
     let dir = tempfile::tempdir().expect("a directory");
     let mut storage = open(dir.path()).expect("opens");
     storage.store(promised()).expect("writes");
-    let cluster_id = promised().view.expect("a view").genesis;
+    let cluster_id = promised().view.expect("a view").cluster_id;
     let other = StorageId([9; 16]);
     storage.abandon_history(ClusterId(cluster_id.0 ^ 1), other).expect("nothing to do");
     assert_eq!((storage.id(), storage.durable()), (FRESH, &promised()));
     storage.abandon_history(cluster_id, other).expect("writes");
     let kept = Durable {
         view: promised().view,
-        vouch_for_max: promised().vouch_for_max,
+        lease_length_max: promised().lease_length_max,
         ..Durable::default()
     };
     assert_eq!((storage.id(), storage.durable()), (other, &kept));

@@ -70,7 +70,9 @@ impl Task {
     fn reason_to_stop(&self) -> Option<StopReason> {
         match self.core.end() {
             Some(End::Superseded { incarnation }) => Some(StopReason::Superseded { incarnation }),
-            Some(End::Left { acknowledged, told }) => Some(StopReason::Left { acknowledged, told }),
+            Some(End::Left { acknowledged, notified }) => {
+                Some(StopReason::Left { acknowledged, notified })
+            }
             Some(End::StoreReplaced { cluster_id }) => {
                 Some(StopReason::StoreReplaced { cluster_id })
             }
@@ -100,7 +102,7 @@ impl Task {
                 log_missing_voters(event, self.core.members());
             }
             Event::Ready => self.joins.handle_joined(),
-            Event::Refused { by, reason: Refusal::Rewound { highest } }
+            Event::Refused { by, reason: Refusal::RolledBack { highest } }
                 if self.core.is_rolled_back() =>
             {
                 tracing::error!(%by, %highest, "gossip.storage_rewound");

@@ -19,7 +19,7 @@ pub(crate) struct Status {
     /// Whether the core has been ready, and the wait for its neighbours' first heartbeats is over.
     pub(crate) ready: bool,
     /// The cluster id, once known.
-    pub(crate) genesis: Option<ClusterId>,
+    pub(crate) cluster_id: Option<ClusterId>,
     /// The current incarnation; `None` before the first.
     pub(crate) incarnation: Option<Incarnation>,
     /// Why the task ended. By the time this is set, the socket is closed and the storage is
@@ -60,13 +60,13 @@ impl Publisher {
     /// Publishes what has changed in the status. It is read from the core's state, because events
     /// may be dropped.
     pub(super) fn publish_status(&mut self, core: &Core, ready: bool) {
-        let cluster_id = core.quorum().view().map(|view| view.genesis);
+        let cluster_id = core.quorum().view().map(|view| view.cluster_id);
         self.status.send_if_modified(|s| {
-            let before = (s.ready, s.genesis);
+            let before = (s.ready, s.cluster_id);
             s.ready = ready;
             // A new incarnation starts without this, but handles keep what they have learnt.
-            s.genesis = cluster_id.or(s.genesis);
-            before != (s.ready, s.genesis)
+            s.cluster_id = cluster_id.or(s.cluster_id);
+            before != (s.ready, s.cluster_id)
         });
         let revision = core.revision();
         if revision != self.core_revision {

@@ -15,7 +15,6 @@ pub struct View {
     /// The number of the view.
     pub epoch: Epoch,
     /// The cluster id, written as 16 hexadecimal digits.
-    #[doc(alias = "cluster_id")]
     #[serde(with = "digits")]
     pub genesis: ClusterId,
     /// The names of the voters, sorted.
@@ -25,7 +24,6 @@ pub struct View {
     /// The lease length, in seconds.
     pub lease: f64,
     /// The cluster version. Omitted if it is 0.
-    #[doc(alias = "cluster_version")]
     #[serde(default, skip_serializing_if = "is_zero")]
     pub level: u8,
     /// The nodes that get no new vouchers.
@@ -69,7 +67,7 @@ impl From<&crate::core::types::view::View> for View {
         let instance =
             |node: &NodeId, incarnation, epoch| Instance { node: node.clone(), incarnation, epoch };
         let gone = |cause: Cause| {
-            let of_cause = view.gone.iter().filter(|(_, gone)| gone.cause == cause);
+            let of_cause = view.tombstones.iter().filter(|(_, gone)| gone.cause == cause);
             of_cause.map(|(node, gone)| instance(node, gone.incarnation, gone.epoch)).collect()
         };
         let grant = |(name, grant): (&LeaseName, &crate::core::quorum::Grant)| Grant {
@@ -80,10 +78,10 @@ impl From<&crate::core::types::view::View> for View {
         };
         Self {
             epoch: view.epoch,
-            genesis: view.genesis,
-            voters: sorted_names(&view.electorate.voters),
-            next: view.electorate.next.as_ref().map(sorted_names),
-            lease: view.vouch_for.get().as_secs_f64(),
+            genesis: view.cluster_id,
+            voters: sorted_names(&view.voter_config.voters),
+            next: view.voter_config.next.as_ref().map(sorted_names),
+            lease: view.lease_length.get().as_secs_f64(),
             level: view.cluster_version().get(),
             suspended: view
                 .suspended

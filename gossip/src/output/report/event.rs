@@ -99,7 +99,7 @@ impl Report {
             Event::Superseded { incarnation } => {
                 Self::Superseded { node: own.clone(), incarnation: *incarnation }
             }
-            #[cfg(feature = "seal")]
+            #[cfg(feature = "crypto")]
             Event::KeyUnknown { from, entry } => {
                 Self::KeyUnknown { from: *from, key: entry.to_string(), message: advise(event) }
             }

@@ -183,7 +183,6 @@ pub enum Report {
         changes: Vec<MetadataChange>,
     },
     /// A broadcast has arrived from a member.
-    #[doc(alias = "Broadcast")]
     #[non_exhaustive]
     Told {
         /// The member.
@@ -272,13 +271,11 @@ pub enum Report {
     /// A view has taken effect.
     View(View),
     /// The node's quorum status has changed, or was queried.
-    #[doc(alias = "QuorumStatus")]
     #[non_exhaustive]
     Standing {
         /// The node that prints the line.
         node: NodeId,
         /// The quorum status.
-        #[doc(alias = "quorum_status")]
         standing: QuorumStatus,
         /// The newest view stored here.
         #[serde(skip_serializing_if = "Option::is_none")]
@@ -305,7 +302,6 @@ pub enum Report {
         reason: Option<DenialReason>,
     },
     /// Initial voters are missing: there are no voters yet, because the bootstrap waits for these.
-    #[doc(alias = "InitialVotersMissing")]
     #[non_exhaustive]
     FoundersMissing {
         /// The missing initial voters. Empty if this node has no list.
@@ -314,7 +310,6 @@ pub enum Report {
         message: String,
     },
     /// The health of the voters has changed; also the answer to `votes`.
-    #[doc(alias = "VoterHealth")]
     #[non_exhaustive]
     Votes {
         /// All voters, sorted by name.
@@ -330,11 +325,9 @@ pub enum Report {
     },
     /// A cluster is discarded: the node has dropped its state, as configured. That cluster's leases
     /// and tombstones no longer apply.
-    #[doc(alias = "ClusterDiscarded")]
     HistoryAbandoned(View),
     /// The view is awaited: another node has shown that this cluster has one, but no node has sent
     /// it.
-    #[doc(alias = "ViewAwaited")]
     #[non_exhaustive]
     HistoryAwaited {
         /// What to do.
@@ -410,11 +403,9 @@ pub enum Report {
         message: String,
     },
     /// The cluster version; the answer to `level`.
-    #[doc(alias = "ClusterVersion")]
     #[non_exhaustive]
     Level {
         /// The cluster version of the newest view.
-        #[doc(alias = "cluster_version")]
         level: u8,
         /// The version to which this release raises it. Null if that is reached.
         next: Option<u8>,
@@ -430,7 +421,6 @@ pub enum Report {
         message: String,
     },
     /// The initial voters differ: another node has configured or stored another list.
-    #[doc(alias = "InitialVotersDiffer")]
     #[non_exhaustive]
     FoundersDiffer {
         /// The other node's storage id, in hexadecimal digits.
@@ -462,7 +452,6 @@ pub enum Report {
         node: NodeId,
         /// The clock offset: how many seconds it is ahead of the cluster time, at least and at
         /// most.
-        #[doc(alias = "offset")]
         ahead: [f64; 2],
         /// What to do.
         message: String,
@@ -555,7 +544,6 @@ pub enum Report {
         time: Option<[f64; 2]>,
         /// The clock offset: how many seconds this host's wall clock is ahead of it, at least and
         /// at most.
-        #[doc(alias = "offset")]
         ahead: Option<[f64; 2]>,
         /// The wall clocks of the neighbours, sorted by name.
         members: Vec<MemberClock>,

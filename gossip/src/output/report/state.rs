@@ -102,7 +102,6 @@ pub struct MemberClock {
     pub node: NodeId,
     /// The clock offset: how many seconds its clock is ahead of the one of the node that prints the
     /// line, at least and at most.
-    #[doc(alias = "offset")]
     pub ahead: [f64; 2],
     /// The same relative to the cluster time. Null if that is not known.
     pub off: Option<[f64; 2]>,
@@ -162,7 +161,6 @@ pub struct Counters {
     /// Records that were refused because the member list was full.
     pub members_refused: u64,
     /// Updates that were dropped from the full dissemination queue.
-    #[doc(alias = "updates_dropped")]
     pub news_dropped: u64,
     /// The total length of the pauses, in microseconds.
     pub paused_us: u64,

@@ -32,11 +32,23 @@ macro_rules! words {
     )*};
 }
 
+/// The pattern of a variant, which has the name of its word unless another is given.
+macro_rules! variant {
+    ($source:ident, $word:ident) => {
+        $source::$word { .. }
+    };
+    ($source:ident, $word:ident, $variant:ident) => {
+        $source::$variant { .. }
+    };
+}
+
 /// Defines one word for each variant of an enum of the library, and the conversion, which leaves
 /// out the variant's fields. A variant without a word does not compile.
 macro_rules! words_for_variants {
     (
-        $($(#[$about:meta])* $name:ident from $source:ty { $($(#[$meaning:meta])* $word:ident,)* })*
+        $($(#[$about:meta])* $name:ident from $source:ty {
+            $($(#[$meaning:meta])* $word:ident $(from $variant:ident)?,)*
+        })*
     ) => {$(
         words! { $(#[$about])* $name { $($(#[$meaning])* $word,)* } }
 
@@ -44,7 +56,7 @@ macro_rules! words_for_variants {
             fn from(value: $source) -> Self {
                 type Source = $source;
                 match value {
-                    $(Source::$word { .. } => Self::$word,)*
+                    $(variant!(Source, $word $(, $variant)?) => Self::$word,)*
                 }
             }
         }
@@ -122,12 +134,10 @@ words_for_variants! {
         /// Another live process has the name.
         NameConflict,
         /// Rolled-back storage: the data directory was copied, or restored from a backup.
-        #[doc(alias = "RolledBack")]
-        Rewound,
+        Rewound from RolledBack,
         /// The low-water mark of the tombstones is not below the incarnation, and the name is
         /// unknown.
-        #[doc(alias = "BelowLowWaterMark")]
-        BelowFloor,
+        BelowFloor from BelowLowWaterMark,
         /// The refusing node has no room for another member.
         Full,
         /// The two nodes have different cluster ids.
@@ -170,8 +180,7 @@ words_for_variants! {
     /// The health of a voter.
     VoterCondition from voter_health::VoterCondition {
         /// Healthy: it is heard, and can vote.
-        #[doc(alias = "Healthy")]
-        Well,
+        Well from Healthy,
         /// It is not heard.
         Silent,
         /// The node of this name has another storage id than the voter.
@@ -184,8 +193,7 @@ words_for_variants! {
         /// There are too many leases.
         Full,
         /// An earlier incarnation of the node that wants to leave still owns a lease.
-        #[doc(alias = "EarlierIncarnation")]
-        EarlierLife,
+        EarlierLife from EarlierIncarnation,
         /// The list of voters is empty.
         Voters,
         /// These nodes are the voters already.

@@ -124,7 +124,7 @@ fn describe(f: &mut Formatter<'_>, event: &Event) -> fmt::Result {
         }
         Event::Votes { votes } => write!(f, "voters: {votes}"),
         Event::HistoryAbandoned { view } => {
-            write!(f, "cluster {} is abandoned, after {view}", view.genesis)
+            write!(f, "cluster {} is abandoned, after {view}", view.cluster_id)
         }
         Event::DuplicateCluster { genesis } => write!(
             f,
@@ -193,7 +193,7 @@ fn describe(f: &mut Formatter<'_>, event: &Event) -> fmt::Result {
         }
         Event::Lagged { lost: 1 } => f.write_str("1 event was not read in time and is lost"),
         Event::Lagged { lost } => write!(f, "{lost} events were not read in time and are lost"),
-        #[cfg(feature = "seal")]
+        #[cfg(feature = "crypto")]
         Event::KeyUnknown { from, entry } => {
             write!(
                 f,
@@ -293,7 +293,7 @@ fn advice(event: &Event) -> Option<&'static str> {
         }
         Event::StorageFailed => "free some space or file descriptors, or repair the disk",
         Event::Lagged { .. } => "read the state again",
-        #[cfg(feature = "seal")]
+        #[cfg(feature = "crypto")]
         Event::KeyUnknown { .. } => {
             "compare the keys and cluster names of both nodes, unless keys are being rotated"
         }
@@ -368,10 +368,10 @@ pub(crate) fn log_problem(event: &Event) {
         Event::HistoryAbandoned { view } => {
             let leases: Vec<_> = view.leases.keys().collect();
             warn!(
-                genesis = %view.genesis,
+                genesis = %view.cluster_id,
                 epoch = %view.epoch,
                 ?leases,
-                dead = view.gone.len(),
+                dead = view.tombstones.len(),
                 "gossip.history_abandoned"
             );
         }
@@ -381,8 +381,8 @@ pub(crate) fn log_problem(event: &Event) {
         Event::KeyUnknown { from, entry } => warn!(%from, %entry, advice, "gossip.key_unknown"),
         // These are part of normal operation, in which members fail and the voters stay healthy.
         routine_event!() | Event::Votes { .. } => {}
-        // The driver reacts to these itself, and logs a failed join or write, rolled-back storage or
-        // the reason to stop.
+        // The driver reacts to these itself, and logs a failed join or write, rolled-back storage
+        // or the reason to stop.
         Event::SeedsSilent { .. }
         | Event::Refused { .. }
         | Event::Superseded { .. }

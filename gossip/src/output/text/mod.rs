@@ -85,7 +85,7 @@ words! {
         Self::Failed => "failed",
     }
     VoterCondition {
-        Self::Well => "well",
+        Self::Healthy => "well",
         Self::Silent => "silent",
         Self::DiskLost => "disk lost",
         Self::DiskFailed => "disk failed",
@@ -100,7 +100,7 @@ words! {
     Denial {
         Self::Full => "the cluster has the maximum number of leases; release some, or use one for \
             several resources",
-        Self::EarlierLife => "an earlier incarnation of this node still owns a lease; wait until \
+        Self::EarlierIncarnation => "an earlier incarnation of this node still owns a lease; wait until \
             it has been evicted",
         Self::Voters => "the list of voters is empty",
         Self::Unchanged => "the requested state is already in effect; there is nothing to do",
@@ -137,15 +137,15 @@ impl Display for Refusal {
             }
             Self::NameConflict => f.write_str("another live process has this name"),
             Self::Full => f.write_str("its member list is full"),
-            Self::Rewound { highest } => write!(
+            Self::RolledBack { highest } => write!(
                 f,
                 "this data directory is a copy or was restored from a backup: incarnation \
                  {highest} has already used it"
             ),
-            Self::BelowFloor { highest } => {
+            Self::BelowLowWaterMark { highest } => {
                 write!(f, "it treats every unknown node up to incarnation {highest} as dead")
             }
-            Self::OtherCluster { genesis } => {
+            Self::OtherCluster { cluster_id: genesis } => {
                 write!(f, "it belongs to another cluster, with the id {genesis}")
             }
         }
@@ -223,9 +223,9 @@ impl Display for View {
             f,
             "view {}: voters {}",
             self.epoch,
-            Names(sorted_names(&self.electorate.voters).iter())
+            Names(sorted_names(&self.voter_config.voters).iter())
         )?;
-        if let Some(next) = &self.electorate.next {
+        if let Some(next) = &self.voter_config.next {
             write!(f, "; next {}", Names(sorted_names(next).iter()))?;
         }
         let mut others = |what: &str, names: Vec<&NodeId>| match names.is_empty() {
@@ -233,7 +233,7 @@ impl Display for View {
             false => write!(f, "; {what} {}", Names(names.into_iter())),
         };
         others("suspended", self.suspended.keys().collect())?;
-        let new = self.gone.iter().filter(|(_, gone)| gone.epoch == self.epoch);
+        let new = self.tombstones.iter().filter(|(_, gone)| gone.epoch == self.epoch);
         others("gone now", new.map(|(name, _)| name).collect())?;
         for (lease, grant) in self.leases.iter() {
             let (lease, owner) = (Name(lease), Name(&grant.owner.id));

@@ -37,7 +37,7 @@ fn members_and_events_read_as_sentences_about_one_incarnation() {
     let member = Member { record, opinion, accusers: 2, link: None, verdict };
     let said = r#"n2 at 10.0.0.2:7000, incarnation 1: undecided, suspected here, suspected by 2, role="db""#;
     assert_eq!(member.to_string(), said);
-    let (epoch, incarnation) = (Epoch::GENESIS.next(), Incarnation::FIRST);
+    let (epoch, incarnation) = (Epoch::FIRST.next(), Incarnation::FIRST);
     let suspended =
         Event::Verdict { id: id("n2"), incarnation, verdict: Verdict::Suspended { epoch } };
     assert_eq!(suspended.to_string(), "n2, incarnation 1: suspended (view 1)");

@@ -57,9 +57,9 @@ async fn nodes_join_share_metadata_and_leave_without_suspicion() {
         }
     }
 
-    assert_eq!(two.leave().await.expect("leaves"), LeaveOutcome { acknowledged: 1, told: 1 });
+    assert_eq!(two.leave().await.expect("leaves"), LeaveOutcome { acknowledged: 1, notified: 1 });
     assert!(matches!(two.members().await.expect_err("gone").0, StopReason::Left { .. }));
-    assert_eq!(two.leave().await.expect("left"), LeaveOutcome { acknowledged: 1, told: 1 });
+    assert_eq!(two.leave().await.expect("left"), LeaveOutcome { acknowledged: 1, notified: 1 });
     let gone = event(&mut events, "a leave notice", |e| match e {
         Event::Left { id, .. } => Some(id.clone()),
         Event::Opinion { opinion: Opinion::Suspect, .. } => panic!("suspected: {e:?}"),

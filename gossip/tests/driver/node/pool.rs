@@ -221,7 +221,10 @@ async fn a_node_without_a_view_or_a_majority_says_why_a_lease_waits() {
     let voter =
         |name, seeds: &[_]| builder(&network, name, seeds).voters(["a", "b"]).data_dir("data");
     let a = voter("a", &[]).start().await.expect("starts");
-    assert_eq!(why(&a).await, Some(LeaseWait::Bootstrapping { founders: vec![id("a"), id("b")] }));
+    assert_eq!(
+        why(&a).await,
+        Some(LeaseWait::Bootstrapping { initial_voters: vec![id("a"), id("b")] })
+    );
     let b = voter("b", &[a.addr()]).start().await.expect("starts");
     let lease = a.acquire("leader").await.expect("granted");
     b.shutdown().await;

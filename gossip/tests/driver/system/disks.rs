@@ -34,7 +34,7 @@ async fn a_voter_that_is_put_back_from_a_backup_has_to_be_made_a_voter_again() {
     reported(&back, "a refusal", |event| {
         matches!(
             event,
-            Event::Refused { reason: Refusal::Rewound { highest }, .. }
+            Event::Refused { reason: Refusal::RolledBack { highest }, .. }
                 if *highest == lived.incarnation
         )
     })
@@ -46,7 +46,7 @@ async fn a_voter_that_is_put_back_from_a_backup_has_to_be_made_a_voter_again() {
         "{now:?} after {lived:?}"
     );
     let votes =
-        |view: &View, disk| view.electorate.voters.iter().any(|(storage, _)| *storage == disk);
+        |view: &View, disk| view.voter_config.voters.iter().any(|(storage, _)| *storage == disk);
     let view = back.view().await.expect("runs").expect("it kept the views it knew");
     assert!(votes(&view, lived.storage) && !votes(&view, now.storage));
 

@@ -87,7 +87,7 @@ async fn a_node_whose_next_incarnation_hangs_can_be_stopped() {
         soon("a refusal", async {
             while !matches!(
                 events.next().await,
-                Some(Event::Refused { reason: Refusal::Rewound { .. }, .. })
+                Some(Event::Refused { reason: Refusal::RolledBack { .. }, .. })
             ) {}
         })
         .await;

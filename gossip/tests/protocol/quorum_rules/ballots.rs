@@ -21,9 +21,9 @@ fn no_ballot_is_used_twice() {
     voter.write(true);
     let mut asked = Vec::new();
     for request in 0..40 {
-        let (owner, wish) =
+        let (owner, kind) =
             (voter.owner(), RequestKind::Acquire { lease: id(&format!("lease{request}")) });
-        voter.hear(8, Message::Request { owner, number: request, wish });
+        voter.hear(8, Message::Request { owner, number: request, kind });
         voter.wait(5000 * MS);
         voter.write(true);
         for output in voter.outputs() {
@@ -121,13 +121,13 @@ fn one_absurd_round_does_not_use_up_all_others() {
     for message in [
         RegisterMessage::Prepare { ballot: last },
         RegisterMessage::Accept { ballot: last, delta },
-        RegisterMessage::Beaten { ballot: first_ballot(), promised: last },
+        RegisterMessage::Nack { ballot: first_ballot(), promised: last },
     ] {
         voter.hear_register(message);
         assert!(!promises(&mut voter, last));
     }
-    let (owner, wish) = (voter.owner(), RequestKind::Acquire { lease: lease() });
-    voter.hear(8, Message::Request { owner, number: 1, wish });
+    let (owner, kind) = (voter.owner(), RequestKind::Acquire { lease: lease() });
+    voter.hear(8, Message::Request { owner, number: 1, kind });
     assert!(matches!(voter.proposal(2), Some(Delta::Acquire { .. })));
 }
 
@@ -155,8 +155,8 @@ fn rounds_that_have_grown_apart_meet_again() {
     let mut rounds = Vec::new();
     for number in 0..600 {
         // A node that wants something repeats its request.
-        let (owner, wish) = (beaten.owner(), RequestKind::Acquire { lease: lease() });
-        beaten.hear(8, Message::Request { owner, number, wish });
+        let (owner, kind) = (beaten.owner(), RequestKind::Acquire { lease: lease() });
+        beaten.hear(8, Message::Request { owner, number, kind });
         beaten.wait(100 * MS);
         beaten.write(true);
         for output in beaten.outputs() {
@@ -168,7 +168,7 @@ fn rounds_that_have_grown_apart_meet_again() {
                 && rounds.last() != Some(&ballot.round)
             {
                 rounds.push(ballot.round);
-                beaten.hear_register(RegisterMessage::Beaten { ballot, promised: high(200_000) });
+                beaten.hear_register(RegisterMessage::Nack { ballot, promised: high(200_000) });
             }
         }
         if rounds.last().is_some_and(|last| u64::from(*last) > 200_000) {
@@ -238,8 +238,8 @@ fn ballots_are_dropped_in_the_write_that_stores_the_next_view() {
             let epoch = durable.view.map(|view| view.epoch.get());
             written.push((
                 epoch,
-                durable.ballots.promised.is_some(),
-                durable.ballots.accepted.is_some(),
+                durable.acceptor.promised.is_some(),
+                durable.acceptor.accepted.is_some(),
             ));
             voter.quorum.handle_written(Now::from(voter.now), &voter.sees, true);
         }
@@ -266,8 +266,8 @@ fn what_was_accepted_in_the_highest_ballot_is_proposed_unchanged() {
         let accept = RegisterMessage::Accept { ballot: of(2), delta: ours.clone() };
         let (base, hash) = (voter.chain.epoch, voter.chain.hash());
         voter.hear(2, Message::Register { base, hash, message: accept });
-        let (owner, wish) = (voter.owner(), RequestKind::Acquire { lease: lease() });
-        voter.hear(8, Message::Request { owner, number: 1, wish });
+        let (owner, kind) = (voter.owner(), RequestKind::Acquire { lease: lease() });
+        voter.hear(8, Message::Request { owner, number: 1, kind });
         voter.wait(400 * MS);
         let accepted = accepted.map(|ballot| (ballot, theirs.clone()));
         assert_eq!(voter.proposal_after(1, accepted.as_ref()).as_ref(), Some(proposed));
@@ -323,8 +323,8 @@ fn a_node_that_is_suspended_or_dead_votes_and_is_counted_like_any_other() {
         assert!(after("c", 3).votes_for(1), "{decided:?}");
         assert!(after("a", 1).votes_for(3), "{decided:?}");
         let mut asking = after("a", 1);
-        let (owner, wish) = (asking.owner(), RequestKind::Acquire { lease: lease() });
-        asking.hear(8, Message::Request { owner, number: 1, wish });
+        let (owner, kind) = (asking.owner(), RequestKind::Acquire { lease: lease() });
+        asking.hear(8, Message::Request { owner, number: 1, kind });
         assert!(
             matches!(asking.proposal(1), Some(Delta::Acquire { .. })),
             "with its promise: {decided:?}"
@@ -341,22 +341,22 @@ fn until_the_change_is_stored_the_old_voters_decide() {
         voter.learn(delta.clone());
         voter.write(true);
     };
-    let seal = Delta::Seal(voters([(4, "d"), (5, "e"), (6, "f")]));
+    let seal = Delta::EnterJoint(voters([(4, "d"), (5, "e"), (6, "f")]));
     learn(&mut old, &seal);
     learn(&mut new, &seal);
     assert_eq!([old.votes_for(1), old.votes_for(5)], [true, false]);
     assert_eq!([new.votes_for(1), new.votes_for(5)], [false, false]);
-    new.learn(Delta::Change);
+    new.learn(Delta::LeaveJoint);
     assert!(!new.votes_for(5), "it has not stored that yet");
-    learn(&mut old, &Delta::Change);
+    learn(&mut old, &Delta::LeaveJoint);
     assert_eq!([old.votes_for(1), old.votes_for(5)], [false, false]);
     assert_eq!([new.votes_for(1), new.votes_for(5)], [false, true]);
 }
 
 /// The first message of the ballot that this voter starts for a request.
-fn first_message(voter: &mut Bench, wish: RequestKind) -> Option<RegisterMessage> {
+fn first_message(voter: &mut Bench, kind: RequestKind) -> Option<RegisterMessage> {
     voter.outputs();
-    voter.hear(8, Message::Request { owner: voter.owner(), number: 1, wish });
+    voter.hear(8, Message::Request { owner: voter.owner(), number: 1, kind });
     voter.write(true);
     voter.said().into_iter().find_map(|message| match message {
         Message::Register { message, .. } => Some(message),
@@ -391,8 +391,8 @@ fn only_the_first_voter_that_is_not_down_skips_phase_1() {
 #[test]
 fn a_restarted_voter_does_not_use_round_0_again() {
     let mut voter = Bench::new("a", 1, 1);
-    let (owner, wish) = (voter.owner(), RequestKind::Acquire { lease: id("other") });
-    voter.hear(8, Message::Request { owner, number: 1, wish });
+    let (owner, kind) = (voter.owner(), RequestKind::Acquire { lease: id("other") });
+    voter.hear(8, Message::Request { owner, number: 1, kind });
     assert_eq!(voter.said(), [], "nothing leaves before the write");
     let found = voter.quorum.poll_write().cloned().expect("its own acceptance");
     let identity = Identity {

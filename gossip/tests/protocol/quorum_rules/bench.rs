@@ -14,13 +14,13 @@ use gossip::voters::QuorumStatus;
 use gossip::wire::{Ballot, RegisterMessage};
 use gossip::{Event, Identity, Opinion};
 
-use crate::quorum_rules::names::{MS, disk, genesis, id, incarnation_of, lease, subjects};
+use crate::quorum_rules::names::{MS, disk, first_view, id, incarnation_of, lease, subjects};
 use crate::quorum_rules::observations::Sees;
 
 pub fn settings() -> Settings {
     Settings {
-        founders: Vec::new(),
-        vouch_for: LeaseLength::clamped(1000 * MS),
+        initial_voters: Vec::new(),
+        lease_length: LeaseLength::clamped(1000 * MS),
         rho: 1e-3,
         margin: 10 * MS,
         interval: 100 * MS,
@@ -46,10 +46,10 @@ impl Bench {
             boot: Minor::announce([9; 11]),
         };
         let now = 1000 * MS;
-        let chain = genesis();
+        let chain = first_view();
         let found = Durable {
             view: Some(chain.clone().into()),
-            vouch_for_max: Some(chain.vouch_for),
+            lease_length_max: Some(chain.lease_length),
             ..Durable::default()
         };
         let start = Start {
@@ -64,8 +64,8 @@ impl Bench {
 
     /// Starts the node again, with this view on its disk.
     pub fn begin_with(&mut self, identity: Identity, view: View) {
-        let (view_kept, longest) = (Some(view.clone().into()), Some(view.vouch_for));
-        let found = Durable { view: view_kept, vouch_for_max: longest, ..Durable::default() };
+        let (view_kept, longest) = (Some(view.clone().into()), Some(view.lease_length));
+        let found = Durable { view: view_kept, lease_length_max: longest, ..Durable::default() };
         let start = Start {
             identity,
             settings: settings(),
@@ -78,7 +78,7 @@ impl Bench {
     }
 
     pub fn hear(&mut self, from: u8, message: Message) {
-        let envelope = Envelope { genesis: self.chain.genesis, from: disk(from), message };
+        let envelope = Envelope { cluster_id: self.chain.cluster_id, from: disk(from), message };
         let sender = Recipient::Voter(disk(from));
         self.quorum.handle_message(Now::from(self.now), &self.sees, sender, &envelope);
     }
@@ -144,7 +144,7 @@ impl Bench {
 
     /// All voters vouch for a heartbeat that the node sent just now.
     pub fn hear_vouchers(&mut self) {
-        let (since, length) = (self.chain.electorate.since, self.chain.vouch_for);
+        let (since, length) = (self.chain.voter_config.since, self.chain.lease_length);
         for number in 1..=3 {
             self.quorum.handle_voucher(disk(number), since, length, Now::from(self.now).into());
         }
@@ -179,7 +179,7 @@ impl Bench {
         for output in outputs {
             if let Output::Send {
                 to: Recipient::Voter(to),
-                message: Message::Ask { question, subject },
+                message: Message::Query { question, subject },
             } = output
             {
                 self.hear(to.0[0], Message::Answer { question, subject, opinion });
@@ -224,7 +224,7 @@ impl Bench {
 fn the_bench_follows_a_chain() {
     let mut voter = Bench::new("b", 2, 1);
     voter.learn(Delta::Suspend(subjects("x", 1)));
-    assert_eq!(voter.quorum.view().map(|view| view.epoch), Some(Epoch::GENESIS));
+    assert_eq!(voter.quorum.view().map(|view| view.epoch), Some(Epoch::FIRST));
     voter.write(true);
-    assert_eq!(voter.quorum.view().map(|view| view.epoch), Some(Epoch::GENESIS.next()));
+    assert_eq!(voter.quorum.view().map(|view| view.epoch), Some(Epoch::FIRST.next()));
 }

@@ -11,13 +11,13 @@ use gossip::lease::ClusterId;
 use gossip::{Event, Identity};
 
 use crate::quorum_rules::bench::{Bench, settings};
-use crate::quorum_rules::names::{MS, disk, genesis, id, incarnation_of, subjects, voters};
+use crate::quorum_rules::names::{MS, disk, first_view, id, incarnation_of, subjects, voters};
 
 /// An initial voter whose first disk is lost. It starts with another disk that has this state, and
 /// with the same configuration as before.
-fn wiped_founder(found: Durable) -> Bench {
+fn wiped_initial_voter(found: Durable) -> Bench {
     let mut bench = Bench::new("a", 4, 1);
-    let settings = Settings { founders: vec![id("a"), id("b"), id("c")], ..settings() };
+    let settings = Settings { initial_voters: vec![id("a"), id("b"), id("c")], ..settings() };
     let identity = Identity {
         id: id("a"),
         storage: disk(4),
@@ -40,13 +40,13 @@ fn wiped_founder(found: Durable) -> Bench {
 /// Whether the initial voter has announced a list.
 fn says_list(bench: &mut Bench) -> bool {
     let says =
-        |output: &Output| matches!(output, Output::Send { message: Message::Founding { .. }, .. });
+        |output: &Output| matches!(output, Output::Send { message: Message::Bootstrap { .. }, .. });
     bench.outputs().iter().any(says)
 }
 
 #[test]
 fn a_wiped_initial_voter_does_not_bootstrap_an_existing_cluster_again() {
-    let mut voter = wiped_founder(Durable::default());
+    let mut voter = wiped_initial_voter(Durable::default());
     voter.quorum.handle_epoch(Recipient::Voter(disk(2)), Some(voter.chain.epoch));
     voter.wait(100 * MS);
     voter.write(true);
@@ -60,14 +60,14 @@ fn a_wiped_initial_voter_does_not_bootstrap_an_existing_cluster_again() {
 fn a_list_is_announced_once_it_is_on_the_disk() {
     let list = lists().0;
     for (told, good) in [(false, true), (false, false), (true, true), (true, false)] {
-        let mut voter = wiped_founder(Durable::default());
-        voter.chain.genesis = ClusterId(0);
-        let announcement = || Message::Founding { founders: list.clone(), complete: false };
+        let mut voter = wiped_initial_voter(Durable::default());
+        voter.chain.cluster_id = ClusterId(0);
+        let announcement = || Message::Bootstrap { initial_voters: list.clone(), complete: false };
         if told {
             voter.hear(2, announcement());
         }
         voter.wait(100 * MS);
-        let written = voter.quorum.poll_write().map(|durable| durable.founders.clone());
+        let written = voter.quorum.poll_write().map(|durable| durable.initial_voters.clone());
         assert_eq!(written, Some(Some(list.clone())), "and that takes its time");
         // Until then it does not announce the list to an initial voter that asks either, or because
         // all others have announced it.
@@ -90,13 +90,13 @@ fn a_list_is_announced_once_it_is_on_the_disk() {
 fn a_node_that_knows_of_a_cluster_agrees_to_no_list() {
     let list = InitialVoters {
         voters: voters([(4, "a"), (2, "b"), (3, "c")]),
-        vouch_for: genesis().vouch_for,
+        lease_length: first_view().lease_length,
     };
     let agrees = |shown: bool| {
-        let mut voter = wiped_founder(Durable::default());
+        let mut voter = wiped_initial_voter(Durable::default());
         voter.quorum.note_cluster_epoch(shown.then_some(voter.chain.epoch));
-        voter.chain.genesis = ClusterId(0);
-        voter.hear(2, Message::Founding { founders: list.clone(), complete: false });
+        voter.chain.cluster_id = ClusterId(0);
+        voter.hear(2, Message::Bootstrap { initial_voters: list.clone(), complete: false });
         voter.write(true);
         says_list(&mut voter)
     };
@@ -108,9 +108,10 @@ fn a_node_that_knows_of_a_cluster_agrees_to_no_list() {
 fn an_initial_voter_that_missed_the_bootstrap_follows_the_cluster_it_agreed_to() {
     let list = InitialVoters {
         voters: voters([(4, "a"), (2, "b"), (3, "c")]),
-        vouch_for: genesis().vouch_for,
+        lease_length: first_view().lease_length,
     };
-    let mut voter = wiped_founder(Durable { founders: Some(list.clone()), ..Durable::default() });
+    let mut voter =
+        wiped_initial_voter(Durable { initial_voters: Some(list.clone()), ..Durable::default() });
     let later = list.view().after(&Delta::Suspend(subjects("x", 1))).expect("applicable");
     voter.chain = View::clone(&later);
     let whole = gossip::wire::pack(&*later);
@@ -132,8 +133,8 @@ fn an_initial_voter_that_missed_the_bootstrap_follows_the_cluster_it_agreed_to()
 /// yet, agrees to no other list. Nor does it announce that all have agreed.
 #[test]
 fn a_view_on_its_way_to_the_disk_ends_the_bootstrap() {
-    let mut voter = wiped_founder(Durable::default());
-    let known = genesis();
+    let mut voter = wiped_initial_voter(Durable::default());
+    let known = first_view();
     let whole = gossip::wire::pack(&known);
     let (epoch, hash, len) = (known.epoch, known.hash(), whole.len() as u32);
     voter.hear(
@@ -143,19 +144,19 @@ fn a_view_on_its_way_to_the_disk_ends_the_bootstrap() {
     assert_eq!(voter.quorum.view(), None, "not yet");
     let list = InitialVoters {
         voters: voters([(4, "a"), (2, "b"), (3, "c")]),
-        vouch_for: genesis().vouch_for,
+        lease_length: first_view().lease_length,
     };
-    voter.hear(3, Message::Founding { founders: list, complete: false });
+    voter.hear(3, Message::Bootstrap { initial_voters: list, complete: false });
     voter.write(true);
     assert!(!says_list(&mut voter));
-    assert_eq!(voter.quorum.view().map(|view| view.genesis), Some(known.genesis));
+    assert_eq!(voter.quorum.view().map(|view| view.cluster_id), Some(known.cluster_id));
 }
 
 /// The list that the voter's new disk has agreed to, and the list that the others agreed to before.
 fn lists() -> (InitialVoters, InitialVoters) {
     let list = |own: u8| InitialVoters {
         voters: voters([(own, "a"), (2, "b"), (3, "c")]),
-        vouch_for: genesis().vouch_for,
+        lease_length: first_view().lease_length,
     };
     (list(4), list(1))
 }
@@ -177,20 +178,20 @@ fn shown_cluster(voter: &mut Bench, by: u8) -> Option<View> {
 #[test]
 fn a_list_is_void_once_a_disk_on_it_is_bound_to_another() {
     let (ours, theirs) = lists();
-    let agreed = Durable { founders: Some(ours), ..Durable::default() };
+    let agreed = Durable { initial_voters: Some(ours), ..Durable::default() };
     // A message from a node that is not on the list does not make the list void: all that are on it
     // may be about to bootstrap with it.
-    assert_eq!(shown_cluster(&mut wiped_founder(agreed.clone()), 9), None);
+    assert_eq!(shown_cluster(&mut wiped_initial_voter(agreed.clone()), 9), None);
     // A disk on the list makes it void: by showing the other cluster itself, or by announcing the
     // list to which it is bound.
-    assert_eq!(shown_cluster(&mut wiped_founder(agreed.clone()), 2), Some(theirs.view()));
-    let mut voter = wiped_founder(agreed);
-    voter.hear(3, Message::Founding { founders: theirs.clone(), complete: false });
+    assert_eq!(shown_cluster(&mut wiped_initial_voter(agreed.clone()), 2), Some(theirs.view()));
+    let mut voter = wiped_initial_voter(agreed);
+    voter.hear(3, Message::Bootstrap { initial_voters: theirs.clone(), complete: false });
     voter.outputs();
     voter.wait(1000 * MS);
     assert!(!says_list(&mut voter), "nothing is left to found with it");
-    let (epoch, whole) = (genesis().epoch, gossip::wire::pack(&genesis()));
-    let (hash, len) = (genesis().hash(), whole.len() as u32);
+    let (epoch, whole) = (first_view().epoch, gossip::wire::pack(&first_view()));
+    let (hash, len) = (first_view().hash(), whole.len() as u32);
     voter.hear(
         9,
         Message::Snapshot { epoch, hash, len, at: 0, part: gossip::wire::Bytes::of(&whole) },
@@ -200,7 +201,7 @@ fn a_list_is_void_once_a_disk_on_it_is_bound_to_another() {
     assert_eq!(shown_cluster(&mut voter, 9), Some(theirs.view()));
     // One of the others has not heard yet that its list is complete. This voter cannot confirm
     // that, since it agreed to another list.
-    voter.hear(3, Message::Founding { founders: theirs, complete: false });
+    voter.hear(3, Message::Bootstrap { initial_voters: theirs, complete: false });
     assert!(!says_list(&mut voter));
 }
 
@@ -209,37 +210,38 @@ fn a_list_is_void_once_a_disk_on_it_is_bound_to_another() {
 #[test]
 fn a_disk_whose_list_is_void_agrees_to_no_other() {
     let (ours, theirs) = lists();
-    let mut voter = wiped_founder(Durable { founders: Some(ours.clone()), ..Durable::default() });
-    voter.hear(3, Message::Founding { founders: theirs, complete: false });
-    voter.chain.genesis = ClusterId(0);
+    let mut voter =
+        wiped_initial_voter(Durable { initial_voters: Some(ours.clone()), ..Durable::default() });
+    voter.hear(3, Message::Bootstrap { initial_voters: theirs, complete: false });
+    voter.chain.cluster_id = ClusterId(0);
     for by in [2, 3] {
-        voter.hear(by, Message::Founding { founders: ours.clone(), complete: true });
+        voter.hear(by, Message::Bootstrap { initial_voters: ours.clone(), complete: true });
     }
-    let other = InitialVoters { vouch_for: LeaseLength::clamped(2000 * MS), ..ours };
-    voter.hear(2, Message::Founding { founders: other, complete: false });
+    let other = InitialVoters { lease_length: LeaseLength::clamped(2000 * MS), ..ours };
+    voter.hear(2, Message::Bootstrap { initial_voters: other, complete: false });
     voter.wait(1000 * MS);
     voter.write(true);
     assert!(!says_list(&mut voter));
     assert_eq!(voter.quorum.view(), None);
 }
 
-/// `Misfounded` carries only names, so an initial voter that hears nothing else cannot tell that
-/// the lease lengths differ. It reports them once it knows them, and not again.
+/// `BootstrapConflict` carries only names, so an initial voter that hears nothing else cannot tell
+/// that the lease lengths differ. It reports them once it knows them, and not again.
 #[test]
 fn a_lease_that_differs_is_told_once_it_is_known() {
-    let mut voter = wiped_founder(Durable::default());
-    voter.chain.genesis = ClusterId(0);
+    let mut voter = wiped_initial_voter(Durable::default());
+    voter.chain.cluster_id = ClusterId(0);
     let (same, _) = lists();
-    let other = InitialVoters { vouch_for: LeaseLength::clamped(2000 * MS), ..same };
+    let other = InitialVoters { lease_length: LeaseLength::clamped(2000 * MS), ..same };
     let mut names = Names::default();
     assert!(other.names().into_iter().all(|name| names.insert(name, ())));
     let mut leases = Vec::new();
     for message in [
-        Message::Misfounded { names: names.clone() },
-        Message::Misfounded { names: names.clone() },
-        Message::Founding { founders: other.clone(), complete: false },
-        Message::Founding { founders: other, complete: false },
-        Message::Misfounded { names },
+        Message::BootstrapConflict { names: names.clone() },
+        Message::BootstrapConflict { names: names.clone() },
+        Message::Bootstrap { initial_voters: other.clone(), complete: false },
+        Message::Bootstrap { initial_voters: other, complete: false },
+        Message::BootstrapConflict { names },
     ] {
         voter.hear(2, message);
         leases.extend(voter.events().into_iter().map(|event| match event {

@@ -5,20 +5,20 @@ use gossip::Identity;
 use gossip::core::Minor;
 use gossip::core::Now;
 use gossip::core::quorum::{
-    Cause, Delta, Durable, GONE_MAX, LeaseLength, Message, Output, Recipient, Subject, Tombstone,
-    View,
+    Cause, Delta, Durable, LeaseLength, Message, Output, Recipient, Subject, TOMBSTONES_MAX,
+    Tombstone, View,
 };
 use gossip::lease::{ClusterId, Epoch};
 use gossip::voters::QuorumStatus;
 use gossip::wire::Bytes;
 
 use crate::quorum_rules::bench::{Bench, settings};
-use crate::quorum_rules::names::{MS, disk, genesis, id, incarnation_of, subject, subjects};
+use crate::quorum_rules::names::{MS, disk, first_view, id, incarnation_of, subject, subjects};
 
 /// A view of the same cluster, `steps` epochs after view 0.
-fn later(steps: u64, floor: Option<u64>) -> View {
-    let epoch = (0..steps).fold(Epoch::GENESIS, |epoch, _| epoch.next());
-    View { epoch, floor: floor.map(incarnation_of), ..genesis() }
+fn later(steps: u64, low_water_mark: Option<u64>) -> View {
+    let epoch = (0..steps).fold(Epoch::FIRST, |epoch, _| epoch.next());
+    View { epoch, low_water_mark: low_water_mark.map(incarnation_of), ..first_view() }
 }
 
 /// The third incarnation of x, which starts with this view on its disk.
@@ -77,9 +77,9 @@ fn a_snapshot_whose_server_is_gone_is_given_up_for_another() {
 fn a_snapshot_that_is_not_sound_is_refused_and_an_honest_one_taken() {
     let view = later(100, None);
     let (whole, said) = (gossip::wire::pack(&view), (view.epoch, view.hash()));
-    let foreign = View { genesis: ClusterId(8), ..view.clone() };
+    let foreign = View { cluster_id: ClusterId(8), ..view.clone() };
     let altered =
-        gossip::wire::pack(&View { vouch_for: LeaseLength::clamped(1001 * MS), ..view.clone() });
+        gossip::wire::pack(&View { lease_length: LeaseLength::clamped(1001 * MS), ..view.clone() });
     for (what, said, bytes) in [
         ("another fingerprint", (view.epoch, view.hash() ^ 1), whole.clone()),
         ("another content", said, altered),
@@ -90,13 +90,13 @@ fn a_snapshot_that_is_not_sound_is_refused_and_an_honest_one_taken() {
     ] {
         let mut node = Bench::new("x", 8, 1);
         hear_whole(&mut node, 1, said, &bytes);
-        assert_eq!((epoch(&node), node.quorum.refused()), (Some(Epoch::GENESIS), 1), "{what}");
+        assert_eq!((epoch(&node), node.quorum.refused()), (Some(Epoch::FIRST), 1), "{what}");
         node.said();
         // The next heartbeat of an honest node shows a later view, and this node asks for that from
         // the beginning.
         node.wait(100 * MS);
         node.quorum.handle_epoch(Recipient::Voter(disk(2)), Some(view.epoch));
-        let fetch = Message::Fetch { after: Some(Epoch::GENESIS), snapshot: None };
+        let fetch = Message::Fetch { after: Some(Epoch::FIRST), snapshot: None };
         assert_eq!(node.said(), [fetch], "{what}");
         hear_whole(&mut node, 2, (view.epoch, view.hash()), &whole);
         assert_eq!(node.quorum.view().map(|stored| &**stored), Some(&view), "{what}");
@@ -107,11 +107,11 @@ fn a_snapshot_that_is_not_sound_is_refused_and_an_honest_one_taken() {
 /// for later ones.
 #[test]
 fn a_node_that_slept_while_the_tombstones_filled_up_counts_itself_as_dead() {
-    let standing_after = |floor| {
+    let standing_after = |low_water_mark| {
         let mut node = Bench::new("x", 8, 3);
         node.vouched();
-        hear_part(&mut node, 1, &later(100, floor), 0, 1000);
-        assert_eq!(epoch(&node), Some(later(100, floor).epoch));
+        hear_part(&mut node, 1, &later(100, low_water_mark), 0, 1000);
+        assert_eq!(epoch(&node), Some(later(100, low_water_mark).epoch));
         node.quorum.quorum_status()
     };
     assert_eq!(standing_after(Some(3)), QuorumStatus::Evicted);
@@ -127,7 +127,7 @@ fn an_incarnation_a_few_views_behind_is_not_ended_by_a_snapshot_at_once() {
         let mut node = Bench::new("x", 8, 3);
         node.vouched();
         hear_part(&mut node, 1, &view, 0, 1000);
-        assert_eq!(epoch(&node), Some(Epoch::GENESIS));
+        assert_eq!(epoch(&node), Some(Epoch::FIRST));
         node
     };
     let mut steps = offered();
@@ -135,7 +135,7 @@ fn an_incarnation_a_few_views_behind_is_not_ended_by_a_snapshot_at_once() {
     steps.write(true);
     assert_eq!(
         (epoch(&steps), steps.quorum.quorum_status()),
-        (Some(Epoch::GENESIS.next()), QuorumStatus::InQuorum)
+        (Some(Epoch::FIRST.next()), QuorumStatus::InQuorum)
     );
     let mut nobody = offered();
     nobody.wait(10 * settings().ballot_timeout);
@@ -149,16 +149,16 @@ fn an_incarnation_a_few_views_behind_is_not_ended_by_a_snapshot_at_once() {
 /// S2: the same for an incarnation that was evicted before it got any voucher. The members that
 /// would refuse it may have forgotten its name.
 #[test]
-fn a_node_that_was_never_in_quorum_and_slept_through_that_begins_above_the_floor() {
+fn a_node_that_was_never_in_quorum_and_slept_through_that_begins_above_the_low_water_mark() {
     let mut node = Bench::new("x", 8, 3);
     node.write(true);
     let view = later(100, Some(4));
     hear_part(&mut node, 1, &view, 0, 1000);
-    let told = Output::BelowFloor { floor: incarnation_of(4) };
+    let told = Output::BelowLowWaterMark { low_water_mark: incarnation_of(4) };
     assert!(node.outputs().contains(&told), "{:?}", node.outputs());
     for number in 1..=3 {
         let now = Now::from(node.now).into();
-        node.quorum.handle_voucher(disk(number), view.electorate.since, view.vouch_for, now);
+        node.quorum.handle_voucher(disk(number), view.voter_config.since, view.lease_length, now);
     }
     assert_eq!(node.quorum.quorum_status(), QuorumStatus::Unvoted);
     let mut above = Bench::new("x", 8, 5);
@@ -170,11 +170,11 @@ fn a_node_that_was_never_in_quorum_and_slept_through_that_begins_above_the_floor
 /// An incarnation that started from a disk. The table of tombstones is full of diskless nodes,
 /// whose incarnations derive from the time and so are far higher.
 fn among_many_dead() -> Bench {
-    let mut view = View { floor: Some(incarnation_of(1)), ..genesis() };
-    for number in 0..GONE_MAX {
+    let mut view = View { low_water_mark: Some(incarnation_of(1)), ..first_view() };
+    for number in 0..TOMBSTONES_MAX {
         let incarnation = incarnation_of(1_700_000_000_000 + number as u64);
-        let gone = Tombstone { incarnation, cause: Cause::Left, epoch: Epoch::GENESIS };
-        assert!(view.gone.insert(id(&format!("n{number}")), gone));
+        let gone = Tombstone { incarnation, cause: Cause::Left, epoch: Epoch::FIRST };
+        assert!(view.tombstones.insert(id(&format!("n{number}")), gone));
     }
     follower(view)
 }
@@ -189,17 +189,17 @@ fn a_node_that_has_seen_its_own_end_decided_counts_itself_out_for_ever() {
         node.wait(3_000 * MS);
         let end = [Delta::Suspend(subjects("x", 3)), Delta::Evict(subjects("x", 3))];
         let later = |number: usize| Delta::Leave(subject(&format!("y{number}"), 1_800_000_000_000));
-        for delta in end.into_iter().chain((0..=GONE_MAX / 2).map(later)) {
+        for delta in end.into_iter().chain((0..=TOMBSTONES_MAX / 2).map(later)) {
             node.learn(delta);
             if !at_once {
                 node.write(true);
             }
         }
         node.write(true);
-        assert!(!node.chain.is_gone(&id("x"), incarnation_of(3)), "it has made room");
+        assert!(!node.chain.has_tombstone(&id("x"), incarnation_of(3)), "it has made room");
         assert_eq!(node.quorum.quorum_status(), QuorumStatus::Evicted, "at once: {at_once}");
-        let floor = node.chain.floor.expect("it has risen");
-        assert!(!node.quorum.ignores_floor_refusal(floor));
+        let low_water_mark = node.chain.low_water_mark.expect("it has risen");
+        assert!(!node.quorum.ignores_low_water_refusal(low_water_mark));
         node.hear_vouchers();
         assert_eq!(node.quorum.quorum_status(), QuorumStatus::Evicted, "at once: {at_once}");
     }
@@ -213,17 +213,17 @@ fn a_stranger_a_step_ahead_does_not_end_an_incarnation_in_quorum() {
     node.vouched();
     let next =
         node.chain.after(&Delta::Leave(subject("y", 1_800_000_000_000))).expect("applicable");
-    let floor = next.floor.expect("it has risen");
-    assert!(node.quorum.ignores_floor_refusal(floor));
+    let low_water_mark = next.low_water_mark.expect("it has risen");
+    assert!(node.quorum.ignores_low_water_refusal(low_water_mark));
     node.wait(9 * settings().ballot_timeout);
     node.hear_vouchers();
-    assert!(node.quorum.ignores_floor_refusal(floor));
+    assert!(node.quorum.ignores_low_water_refusal(low_water_mark));
     node.wait(settings().ballot_timeout);
-    assert!(!node.quorum.ignores_floor_refusal(floor), "it can not be learnt");
+    assert!(!node.quorum.ignores_low_water_refusal(low_water_mark), "it can not be learnt");
     let mut isolated = among_many_dead();
     isolated.vouched();
     isolated.wait(3_000 * MS);
-    assert!(!isolated.quorum.ignores_floor_refusal(floor));
+    assert!(!isolated.quorum.ignores_low_water_refusal(low_water_mark));
 }
 
 /// S2: nodes with a disk count their incarnations from one, and diskless nodes derive theirs from
@@ -231,19 +231,20 @@ fn a_stranger_a_step_ahead_does_not_end_an_incarnation_in_quorum() {
 /// otherwise neither a node that missed its own eviction nor a member that refuses it could tell
 /// that its tombstone has been dropped.
 #[test]
-fn the_floor_rises_with_each_dropped_tombstone() {
-    let mut view = View { floor: Some(incarnation_of(1_700_000_000_000)), ..later(5, None) };
+fn the_low_water_mark_rises_with_each_dropped_tombstone() {
+    let mut view =
+        View { low_water_mark: Some(incarnation_of(1_700_000_000_000)), ..later(5, None) };
     let gone = |incarnation| Tombstone {
         incarnation: incarnation_of(incarnation),
         cause: Cause::Dead,
-        epoch: Epoch::GENESIS,
+        epoch: Epoch::FIRST,
     };
-    for number in 0..GONE_MAX {
-        assert!(view.gone.insert(id(&format!("n{number}")), gone(2 + number as u64)));
+    for number in 0..TOMBSTONES_MAX {
+        assert!(view.tombstones.insert(id(&format!("n{number}")), gone(2 + number as u64)));
     }
     let next = view.after(&Delta::Leave(subject("x", 9))).expect("applicable");
-    assert!(!next.gone.contains(&id("n0")) && next.gone.contains(&id("x")));
-    assert_eq!(next.floor, Some(incarnation_of(1_700_000_000_001)));
+    assert!(!next.tombstones.contains(&id("n0")) && next.tombstones.contains(&id("x")));
+    assert_eq!(next.low_water_mark, Some(incarnation_of(1_700_000_000_001)));
 }
 
 /// S2: all nodes have to drop the same tombstones, whatever release they run: the lowest
@@ -252,7 +253,7 @@ fn the_floor_rises_with_each_dropped_tombstone() {
 fn which_incarnation_is_forgotten_is_the_same_in_every_release() {
     let forgotten_first = |view: &View| {
         let mut all: Vec<_> =
-            view.gone.iter().map(|(id, gone)| (gone.epoch, gone.incarnation, id)).collect();
+            view.tombstones.iter().map(|(id, gone)| (gone.epoch, gone.incarnation, id)).collect();
         all.sort();
         all.truncate(all.len().div_ceil(2));
         all.into_iter()
@@ -261,19 +262,19 @@ fn which_incarnation_is_forgotten_is_the_same_in_every_release() {
             .expect("it is full")
             .2
     };
-    let mut view = genesis();
+    let mut view = first_view();
     // Few distinct incarnations, in an order that is neither that of the names nor that of the
     // epochs.
-    for number in 0..3 * GONE_MAX {
+    for number in 0..3 * TOMBSTONES_MAX {
         let name = format!("n{}", number * 7919 % 4001);
         let next = view
             .after(&Delta::Leave(subject(&name, 1 + number as u64 * 31 % 5)))
             .expect("a new name");
-        if view.gone.is_full() {
+        if view.tombstones.is_full() {
             let expected = forgotten_first(&view);
-            assert!(!next.gone.contains(&expected), "{expected} at {number}");
+            assert!(!next.tombstones.contains(&expected), "{expected} at {number}");
         }
-        assert!(next.gone.contains(&id(&name)));
+        assert!(next.tombstones.contains(&id(&name)));
         view = next.as_ref().clone();
     }
 }
@@ -282,47 +283,50 @@ fn which_incarnation_is_forgotten_is_the_same_in_every_release() {
 /// the low-water mark as dead. A node that has stored a view with that mark, and is not dead in it,
 /// ignores the refusal.
 #[test]
-fn a_stranger_does_not_end_an_incarnation_that_has_outlived_the_floor() {
-    let node = |floor: Option<u64>| follower(later(7, floor));
+fn a_stranger_does_not_end_an_incarnation_that_has_outlived_the_low_water_mark() {
+    let node = |low_water_mark: Option<u64>| follower(later(7, low_water_mark));
     let mut knows = node(Some(5));
     assert!(
-        !knows.quorum.outlives_floor(incarnation_of(5)),
+        !knows.quorum.outlives_low_water_mark(incarnation_of(5)),
         "it was never in quorum: it has merely begun too low"
     );
     knows.vouched();
-    assert!(knows.quorum.outlives_floor(incarnation_of(5)));
+    assert!(knows.quorum.outlives_low_water_mark(incarnation_of(5)));
     assert!(
-        !knows.quorum.outlives_floor(incarnation_of(6)),
+        !knows.quorum.outlives_low_water_mark(incarnation_of(6)),
         "what has been dropped since, it does not know"
     );
     let mut behind = node(None);
     behind.vouched();
-    assert!(!behind.quorum.outlives_floor(incarnation_of(5)));
+    assert!(!behind.quorum.outlives_low_water_mark(incarnation_of(5)));
 }
 
 /// L2: most nodes of a large cluster never get vouchers. One that joined above the low-water mark,
 /// and has seen each decision since, is as healthy as any other when the mark passes it.
 #[test]
-fn a_stranger_does_not_end_an_incarnation_without_vouchers_that_the_floor_has_passed() {
-    let full = |floor: Option<u64>| {
-        let mut view = later(7, floor);
-        for number in 0..GONE_MAX {
+fn a_stranger_does_not_end_an_incarnation_without_vouchers_that_the_low_water_mark_has_passed() {
+    let full = |low_water_mark: Option<u64>| {
+        let mut view = later(7, low_water_mark);
+        for number in 0..TOMBSTONES_MAX {
             let gone = Tombstone {
                 incarnation: incarnation_of(4 + number as u64),
                 cause: Cause::Dead,
-                epoch: Epoch::GENESIS,
+                epoch: Epoch::FIRST,
             };
-            assert!(view.gone.insert(id(&format!("n{number}")), gone));
+            assert!(view.tombstones.insert(id(&format!("n{number}")), gone));
         }
         view
     };
-    let passed = |floor: Option<u64>| {
-        let mut node = follower(full(floor));
-        let unseen = node.quorum.ignores_floor_refusal(incarnation_of(6));
+    let passed = |low_water_mark: Option<u64>| {
+        let mut node = follower(full(low_water_mark));
+        let unseen = node.quorum.ignores_low_water_refusal(incarnation_of(6));
         node.learn(Delta::Leave(subject("y", 600)));
         node.write(true);
         assert_eq!(node.quorum.quorum_status(), QuorumStatus::Unvoted);
-        (unseen, node.quorum.outlives_floor(node.chain.floor.expect("it has risen")))
+        (
+            unseen,
+            node.quorum.outlives_low_water_mark(node.chain.low_water_mark.expect("it has risen")),
+        )
     };
     assert_eq!(passed(None), (true, true));
     assert_eq!(passed(Some(2)), (true, true));
@@ -330,8 +334,8 @@ fn a_stranger_does_not_end_an_incarnation_without_vouchers_that_the_floor_has_pa
     let mut slept = follower(full(None));
     hear_part(&mut slept, 1, &later(100, Some(4)), 0, 1000);
     assert!(
-        !slept.quorum.outlives_floor(incarnation_of(4))
-            && !slept.quorum.ignores_floor_refusal(incarnation_of(4))
+        !slept.quorum.outlives_low_water_mark(incarnation_of(4))
+            && !slept.quorum.ignores_low_water_refusal(incarnation_of(4))
     );
 }
 
@@ -340,7 +344,7 @@ fn a_stranger_does_not_end_an_incarnation_without_vouchers_that_the_floor_has_pa
 /// that has all deltas since an earlier view can also use these: the mark may rise faster than a
 /// healthy node can show that it knows of it.
 #[test]
-fn an_incarnation_that_the_floor_has_passed_has_to_have_seen_it() {
+fn an_incarnation_that_the_low_water_mark_has_passed_has_to_have_seen_it() {
     let who = |name: &str, incarnation| Identity {
         id: id(name),
         storage: disk(7),
@@ -354,12 +358,12 @@ fn an_incarnation_that_the_floor_has_passed_has_to_have_seen_it() {
     };
     let mut voter = among_many_dead();
     let start = voter.chain.epoch;
-    assert!(voter.quorum.has_seen_floor(&who("y", 2), None), "it is above the floor");
-    assert!(voter.quorum.has_seen_floor(&who("y", 1), Some(start)));
-    assert!(!voter.quorum.has_seen_floor(&who("y", 1), None));
+    assert!(voter.quorum.has_seen_low_water_mark(&who("y", 2), None), "it is above the floor");
+    assert!(voter.quorum.has_seen_low_water_mark(&who("y", 1), Some(start)));
+    assert!(!voter.quorum.has_seen_low_water_mark(&who("y", 1), None));
     let first = ends(&mut voter, subject("w", 3));
     let second = ends(&mut voter, subject("z", 1_800_000_000_000));
-    assert!(voter.quorum.has_seen_floor(&who("y", 2_000_000_000_000), None));
+    assert!(voter.quorum.has_seen_low_water_mark(&who("y", 2_000_000_000_000), None));
     for (whom, shown, seen) in [
         (who("y", 3), None, false),
         (who("y", 3), Some(start), true),
@@ -368,22 +372,33 @@ fn an_incarnation_that_the_floor_has_passed_has_to_have_seen_it() {
         (who("w", 3), Some(first), true),
         (who("w", 3), Some(second), true),
     ] {
-        assert_eq!(voter.quorum.has_seen_floor(&whom, shown), seen, "{whom:?} at {shown:?}");
+        assert_eq!(
+            voter.quorum.has_seen_low_water_mark(&whom, shown),
+            seen,
+            "{whom:?} at {shown:?}"
+        );
     }
     // A restarted voter has no deltas in memory.
     let restarted = follower(voter.chain.clone());
     for (shown, seen) in [(None, false), (Some(first), false), (Some(second), true)] {
-        assert_eq!(restarted.quorum.has_seen_floor(&who("y", 3), shown), seen, "{shown:?}");
+        assert_eq!(
+            restarted.quorum.has_seen_low_water_mark(&who("y", 3), shown),
+            seen,
+            "{shown:?}"
+        );
     }
-    voter.learn(Delta::SetVouch(LeaseLength::clamped(900 * MS)));
+    voter.learn(Delta::SetLeaseLength(LeaseLength::clamped(900 * MS)));
     voter.write(true);
-    assert!(voter.quorum.has_seen_floor(&who("y", 3), Some(second)), "the floor is where it was");
+    assert!(
+        voter.quorum.has_seen_low_water_mark(&who("y", 3), Some(second)),
+        "the floor is where it was"
+    );
     // Only the last 64 deltas are kept.
     for number in 0..64 {
         ends(&mut voter, subject(&format!("later{number}"), 1_800_000_000_000 + number));
     }
-    assert!(!voter.quorum.has_seen_floor(&who("y", 3), Some(second)));
-    assert!(voter.quorum.has_seen_floor(&who("y", 3), Some(second.next())));
+    assert!(!voter.quorum.has_seen_low_water_mark(&who("y", 3), Some(second)));
+    assert!(voter.quorum.has_seen_low_water_mark(&who("y", 3), Some(second.next())));
 }
 
 /// What this node serves to a reader without a view: the first part of a snapshot, or the next one.
@@ -402,7 +417,7 @@ fn a_snapshot_that_is_being_read_is_not_swapped_for_another() {
     let mut server = among_many_dead();
     let (first, _, len) = served(&mut server, None).expect("it serves");
     for number in 0..40 {
-        server.learn(Delta::SetVouch(LeaseLength::clamped((900 + number) * MS)));
+        server.learn(Delta::SetLeaseLength(LeaseLength::clamped((900 + number) * MS)));
         server.write(true);
     }
     assert_eq!(
@@ -448,9 +463,9 @@ fn a_whole_view_that_is_not_taken_costs_no_steps() {
     node.learn(Delta::Leave(subject("y", 9)));
     node.write(true);
     hear_part(&mut node, 1, &later(5, Some(3)), 0, 1000);
-    assert_eq!(epoch(&node), Some(Epoch::GENESIS.next()));
+    assert_eq!(epoch(&node), Some(Epoch::FIRST.next()));
     node.outputs();
-    node.hear(2, Message::Fetch { after: Some(Epoch::GENESIS), snapshot: None });
+    node.hear(2, Message::Fetch { after: Some(Epoch::FIRST), snapshot: None });
     assert!(node.said().iter().any(|message| matches!(message, Message::Decided { .. })));
 }
 
@@ -460,23 +475,23 @@ fn a_whole_view_that_is_not_taken_costs_no_steps() {
 fn a_refusal_does_not_use_up_the_time_in_which_steps_are_looked_for() {
     let mut node = Bench::new("x", 8, 3);
     node.vouched();
-    assert!(node.quorum.ignores_floor_refusal(incarnation_of(3)), "it may be a step ahead");
+    assert!(node.quorum.ignores_low_water_refusal(incarnation_of(3)), "it may be a step ahead");
     for _ in 0..30 {
         node.wait(100 * MS);
         node.hear_vouchers();
     }
-    assert!(!node.quorum.ignores_floor_refusal(incarnation_of(3)));
+    assert!(!node.quorum.ignores_low_water_refusal(incarnation_of(3)));
     hear_part(&mut node, 1, &later(5, Some(3)), 0, 1000);
     assert_eq!(
         (epoch(&node), node.quorum.quorum_status()),
-        (Some(Epoch::GENESIS), QuorumStatus::InQuorum)
+        (Some(Epoch::FIRST), QuorumStatus::InQuorum)
     );
 }
 
 /// L2: in a large cluster, a node that has released its last lease gets no more vouchers. It still
 /// counts that the node was in quorum.
 #[test]
-fn an_incarnation_that_was_in_quorum_once_outlives_the_floor() {
+fn an_incarnation_that_was_in_quorum_once_outlives_the_low_water_mark() {
     let guest = || {
         let mut guest = follower(later(7, Some(5)));
         guest.quorum.set_renewing(false);
@@ -486,7 +501,7 @@ fn an_incarnation_that_was_in_quorum_once_outlives_the_floor() {
         assert_eq!(guest.quorum.quorum_status(), QuorumStatus::Unvoted);
         guest
     };
-    assert!(guest().quorum.outlives_floor(incarnation_of(5)));
+    assert!(guest().quorum.outlives_low_water_mark(incarnation_of(5)));
     let mut refused = guest();
     refused.quorum.handle_own_refusal();
     assert_eq!(refused.quorum.quorum_status(), QuorumStatus::Evicted);
@@ -495,8 +510,11 @@ fn an_incarnation_that_was_in_quorum_once_outlives_the_floor() {
 /// A member that has just started knows few names, and refuses all unknown incarnations up to the
 /// low-water mark. So a new incarnation starts above it.
 #[test]
-fn an_incarnation_begins_above_the_floor_that_its_disk_knows() {
-    let disk = |floor| Durable { view: Some(later(7, floor).into()), ..Durable::default() };
+fn an_incarnation_begins_above_the_low_water_mark_that_its_disk_knows() {
+    let disk = |low_water_mark| Durable {
+        view: Some(later(7, low_water_mark).into()),
+        ..Durable::default()
+    };
     assert_eq!(Durable::default().begins_at(incarnation_of(3)), incarnation_of(3));
     assert_eq!(disk(None).begins_at(incarnation_of(3)), incarnation_of(3));
     assert_eq!(disk(Some(2)).begins_at(incarnation_of(3)), incarnation_of(3));

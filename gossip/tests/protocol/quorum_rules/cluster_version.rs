@@ -8,7 +8,7 @@ use gossip::wire::{Bytes, Minor, pack, unpack};
 use gossip::{Event, Identity};
 
 use crate::quorum_rules::bench::Bench;
-use crate::quorum_rules::names::{MS, disk, genesis, id, incarnation_of, lease, voters};
+use crate::quorum_rules::names::{MS, disk, first_view, id, incarnation_of, lease, voters};
 
 /// A lease length together with a cluster version, as they are encoded.
 fn beside(level: u8, ms: u32) -> LeaseLength {
@@ -16,7 +16,7 @@ fn beside(level: u8, ms: u32) -> LeaseLength {
 }
 
 fn raise(level: u8) -> Delta {
-    Delta::SetVouch(beside(level, 1000))
+    Delta::SetLeaseLength(beside(level, 1000))
 }
 
 fn process(name: &str, number: u8, boot: BootId) -> Identity {
@@ -30,26 +30,23 @@ fn new() -> BootId {
 }
 
 #[test]
-fn a_level_is_raised_and_a_length_changed_and_neither_undoes_the_other() {
-    let raised = genesis().after(&raise(1)).expect("it follows");
-    assert_eq!((raised.cluster_version().get(), raised.vouch_for.get()), (1, 1000 * MS));
+fn a_version_is_raised_and_a_length_changed_and_neither_undoes_the_other() {
+    let raised = first_view().after(&raise(1)).expect("it follows");
+    assert_eq!((raised.cluster_version().get(), raised.lease_length.get()), (1, 1000 * MS));
     let longer =
-        raised.after(&Delta::SetVouch(LeaseLength::clamped(2000 * MS))).expect("it follows");
-    assert_eq!((longer.cluster_version().get(), longer.vouch_for.get()), (1, 2000 * MS));
+        raised.after(&Delta::SetLeaseLength(LeaseLength::clamped(2000 * MS))).expect("it follows");
+    assert_eq!((longer.cluster_version().get(), longer.lease_length.get()), (1, 2000 * MS));
     // Asked for when leases were shorter.
     let higher = longer.after(&raise(2)).expect("it follows");
-    assert_eq!((higher.cluster_version().get(), higher.vouch_for.get()), (2, 2000 * MS));
-    for over in [raise(1), raise(2), Delta::SetVouch(LeaseLength::clamped(2000 * MS))] {
+    assert_eq!((higher.cluster_version().get(), higher.lease_length.get()), (2, 2000 * MS));
+    for over in [raise(1), raise(2), Delta::SetLeaseLength(LeaseLength::clamped(2000 * MS))] {
         assert_eq!(higher.after(&over), Err(Inapplicable::Moot), "{over:?}");
     }
-    let sealed =
-        genesis().after(&Delta::Seal(voters([(1, "a"), (2, "b"), (4, "d")]))).expect("it follows");
-    assert_eq!(
-        sealed.after(&raise(1)),
-        Err(Inapplicable::Sealed),
-        "the next voters may not follow"
-    );
-    assert_ne!(raised.hash(), genesis().after(&raise(2)).expect("it follows").hash());
+    let sealed = first_view()
+        .after(&Delta::EnterJoint(voters([(1, "a"), (2, "b"), (4, "d")])))
+        .expect("it follows");
+    assert_eq!(sealed.after(&raise(1)), Err(Inapplicable::Joint), "the next voters may not follow");
+    assert_ne!(raised.hash(), first_view().after(&raise(2)).expect("it follows").hash());
 }
 
 #[test]
@@ -67,8 +64,8 @@ fn a_level_that_a_voter_may_not_follow_is_not_proposed() {
         let mut voter = Bench::new("a", 1, 1);
         let (owner, what) = (voter.owner(), format!("{heard:?}, {level}"));
         voter.sees.heard = heard;
-        let wish = RequestKind::SetVouch { length: beside(level, 1000) };
-        voter.hear(2, Message::Request { owner, number: 1, wish });
+        let kind = RequestKind::SetLeaseLength { length: beside(level, 1000) };
+        voter.hear(2, Message::Request { owner, number: 1, kind });
         voter.wait(MS);
         let proposal = voter.proposal(1).map(|delta| pack(&delta));
         assert_eq!(proposal, proposed.then(|| pack(&raise(level))), "{what}");
@@ -81,8 +78,8 @@ fn a_level_is_not_raised_while_a_voter_is_silent() {
     let mut voter = Bench::new("a", 1, 1);
     voter.sees.heard = vec![process("b", 2, new()), process("c", 3, new())];
     let ask = |owner, number| {
-        let wish = RequestKind::SetVouch { length: beside(1, 1000) };
-        Message::Request { owner, number, wish }
+        let kind = RequestKind::SetLeaseLength { length: beside(1, 1000) };
+        Message::Request { owner, number, kind }
     };
     voter.sees.silent_voters = vec![id("c")];
     let owner = voter.owner();
@@ -103,8 +100,8 @@ fn a_node_that_cannot_follow_is_granted_nothing() {
     {
         let mut voter = Bench::new("a", 1, 1);
         let owner = process("x", 8, boot);
-        let wish = RequestKind::Acquire { lease: lease() };
-        let ask = Message::Request { owner: owner.clone(), number: 1, wish };
+        let kind = RequestKind::Acquire { lease: lease() };
+        let ask = Message::Request { owner: owner.clone(), number: 1, kind };
         if asks_before {
             voter.hear(2, ask.clone());
         }
@@ -131,14 +128,14 @@ fn a_node_that_cannot_follow_stays_where_it_is_and_says_so_once() {
     voter.learn(raise(3));
     voter.write(true);
     assert_eq!(voter.events().iter().filter(|event| is_outdated(event)).count(), 1);
-    voter.learn(Delta::SetVouch(LeaseLength::clamped(2000 * MS)));
+    voter.learn(Delta::SetLeaseLength(LeaseLength::clamped(2000 * MS)));
     let owner = voter.owner();
     voter.hear(
         2,
-        Message::Request { owner, number: 1, wish: RequestKind::Acquire { lease: lease() } },
+        Message::Request { owner, number: 1, kind: RequestKind::Acquire { lease: lease() } },
     );
     voter.wait(1000 * MS);
-    assert_eq!(voter.quorum.view().map(|view| view.epoch), Some(Epoch::GENESIS));
+    assert_eq!(voter.quorum.view().map(|view| view.epoch), Some(Epoch::FIRST));
     let outputs = voter.outputs();
     assert!(outputs.is_empty(), "it neither asks for views nor decides any: {outputs:?}");
 }
@@ -151,7 +148,7 @@ fn a_whole_view_of_a_later_release_is_no_damage() {
     let fingerprint = 0xb6c1_f807_22e5_51d1;
     for (hash, outdated) in [(fingerprint, true), (fingerprint ^ 1, false)] {
         let mut node = Bench::new("a", 1, 1);
-        let (epoch, part) = (Epoch::GENESIS.next(), Bytes::of(&whole));
+        let (epoch, part) = (Epoch::FIRST.next(), Bytes::of(&whole));
         node.hear(2, Message::Snapshot { epoch, hash, len: 4, at: 0, part });
         assert_eq!(node.events().iter().any(is_outdated), outdated);
         assert_eq!(node.quorum.refused(), u64::from(!outdated));
@@ -161,7 +158,7 @@ fn a_whole_view_of_a_later_release_is_no_damage() {
 #[test]
 fn a_request_for_a_higher_level_lapses() {
     let mut node = Bench::new("x", 8, 1);
-    node.quorum.raise_cluster_version(Minor::LEVEL);
+    node.quorum.raise_cluster_version(Minor::CLUSTER_VERSION);
     let asks =
         |output: &Output| matches!(output, Output::Send { message: Message::Request { .. }, .. });
     node.wait(MS);

@@ -134,17 +134,18 @@ fn step_among(
     voter.wait(10 * MS);
     while let Some(output) = voter.quorum.poll_output() {
         match output {
-            Output::Send { to, message: Message::Inquire { question, .. } } => {
+            Output::Send { to, message: Message::ObserverPoll { question, .. } } => {
                 let Recipient::Member(observer) = to else { continue };
                 let Some((opinion, silent_ms)) = poll_reply(observer) else { continue };
-                let message = Message::Testimony { question, opinion, silent_ms };
-                let envelope = Envelope { genesis: voter.chain.genesis, from: disk(9), message };
+                let message = Message::ObserverReply { question, opinion, silent_ms };
+                let envelope =
+                    Envelope { cluster_id: voter.chain.cluster_id, from: disk(9), message };
                 voter.quorum.handle_message(Now::from(voter.now), &voter.sees, to, &envelope);
             }
             // The voter also asks itself.
-            Output::Send { message: message @ Message::Ask { .. }, .. } => voter.hear(1, message),
+            Output::Send { message: message @ Message::Query { .. }, .. } => voter.hear(1, message),
             Output::Send { message: Message::Certificate { .. }, .. } => certified = true,
-            Output::Call { question, .. } => called = Some(question),
+            Output::Probe { question, .. } => called = Some(question),
             _ => {}
         }
     }

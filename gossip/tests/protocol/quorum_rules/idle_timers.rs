@@ -13,7 +13,7 @@ fn a_follower_is_at_rest_during_a_seal() {
     let mut follower = Bench::new("x", 8, 1);
     let mut next = Voters::default();
     assert!(next.insert(disk(4), id("d")));
-    follower.learn(Delta::Seal(next));
+    follower.learn(Delta::EnterJoint(next));
     follower.write(true);
     follower.wait(MS);
     follower.assert_at_rest();

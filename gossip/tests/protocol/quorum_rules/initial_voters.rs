@@ -16,7 +16,7 @@ use crate::quorum_rules::observations::Sees;
 
 /// Three initial voters that hear each other, with working disks.
 struct Three {
-    founders: Vec<Quorum>,
+    initial_voters: Vec<Quorum>,
     sees: Sees,
     now: Duration,
     /// What each has last written.
@@ -37,18 +37,21 @@ impl Three {
         let heard = disks.each_ref().map(|(number, _)| *number).into_iter().zip(["a", "b", "c"]);
         let heard: Vec<Identity> = heard.map(|(number, name)| identity(number, name)).collect();
         let start = |(identity, ((names, lease), (_, found))): (&Identity, ((&[&str], _), _))| {
-            let founders = names.iter().map(|name| id(name)).collect();
-            let settings =
-                Settings { founders, vouch_for: LeaseLength::clamped(lease), ..settings() };
+            let initial_voters = names.iter().map(|name| id(name)).collect();
+            let settings = Settings {
+                initial_voters,
+                lease_length: LeaseLength::clamped(lease),
+                ..settings()
+            };
             let register = Paxos::new(200 * MS);
             let start =
                 Start { identity: identity.clone(), settings, found, register, rng_seed: 1 };
             Quorum::new(Now::from(1000 * MS), start)
         };
         let written = disks.clone().map(|(_, found)| found);
-        let founders = heard.iter().zip(told.into_iter().zip(disks)).map(start).collect();
+        let initial_voters = heard.iter().zip(told.into_iter().zip(disks)).map(start).collect();
         let sees = Sees { heard, ..Sees::default() };
-        Self { founders, sees, now: 1000 * MS, disks: written, differ: Vec::new() }
+        Self { initial_voters, sees, now: 1000 * MS, disks: written, differ: Vec::new() }
     }
 
     /// Lets ten seconds pass. Every message arrives; those of the first voter arrive before the
@@ -57,7 +60,7 @@ impl Three {
         for _ in 0..100 {
             self.now += 100 * MS;
             for founder in 0..3 {
-                self.founders[founder].handle_timeout(Now::from(self.now), &self.sees);
+                self.initial_voters[founder].handle_timeout(Now::from(self.now), &self.sees);
                 while self.deliver() {}
             }
         }
@@ -68,17 +71,17 @@ impl Three {
         let (now, mut said) = (Now::from(self.now), false);
         for from in 0..3 {
             let own = self.sees.heard[from].storage;
-            while let Some(durable) = self.founders[from].poll_write().cloned() {
+            while let Some(durable) = self.initial_voters[from].poll_write().cloned() {
                 self.disks[from] = durable;
-                self.founders[from].handle_written(now, &self.sees, true);
+                self.initial_voters[from].handle_written(now, &self.sees, true);
             }
-            while let Some(output) = self.founders[from].poll_output() {
+            while let Some(output) = self.initial_voters[from].poll_output() {
                 said = true;
                 match output {
                     Output::Send { to, message } => {
-                        let envelope = self.founders[from].envelope(message);
+                        let envelope = self.initial_voters[from].envelope(message);
                         let to = self.place(to).expect("a founder");
-                        self.founders[to].handle_message(
+                        self.initial_voters[to].handle_message(
                             now,
                             &self.sees,
                             Recipient::Voter(own),
@@ -104,7 +107,10 @@ impl Three {
     }
 
     fn founded(&self) -> Vec<Option<LeaseLength>> {
-        self.founders.iter().map(|founder| founder.view().map(|view| view.vouch_for)).collect()
+        self.initial_voters
+            .iter()
+            .map(|founder| founder.view().map(|view| view.lease_length))
+            .collect()
     }
 
     /// What the voter with one disk reports about another disk that has a different list.
@@ -136,11 +142,13 @@ fn initial_voters_with_the_same_settings_bootstrap() {
 /// The others wait for ever for an initial voter that was never started, so they report it: once,
 /// and again when the set of missing voters changes.
 #[test]
-fn founders_that_are_missing_are_named() {
+fn initial_voters_that_are_missing_are_named() {
     let mut voter = Bench::new("a", 1, 1);
-    let start = |voter: &mut Bench, founders: &[&str]| {
-        let settings =
-            Settings { founders: founders.iter().map(|name| id(name)).collect(), ..settings() };
+    let start = |voter: &mut Bench, initial_voters: &[&str]| {
+        let settings = Settings {
+            initial_voters: initial_voters.iter().map(|name| id(name)).collect(),
+            ..settings()
+        };
         let identity = Identity {
             id: id("a"),
             storage: disk(1),
@@ -230,11 +238,15 @@ fn initial_voters_with_different_lease_lengths_never_bootstrap() {
 /// I1: a disk is bound to the list that it has agreed to. Correcting the configuration of all
 /// initial voters does not help, nor does one new disk. Aborting the bootstrap on all disks does.
 #[test]
-fn only_new_disks_everywhere_free_founders_that_are_bound_to_different_lists() {
+fn only_new_disks_everywhere_free_initial_voters_that_are_bound_to_different_lists() {
     let mut three = Three::new([(ALL, 1000 * MS), (ALL, 1000 * MS), (ALL, 2000 * MS)], blank());
     three.run();
     let [a, b, c] = three.disks;
-    assert!(a.founders.is_some() && c.founders.is_some() && a.founders != c.founders);
+    assert!(
+        a.initial_voters.is_some()
+            && c.initial_voters.is_some()
+            && a.initial_voters != c.initial_voters
+    );
 
     let same = [(ALL, 1000 * MS); 3];
     let mut told = Three::new(same, [(1, a.clone()), (2, b.clone()), (3, c)]);
@@ -256,7 +268,8 @@ fn only_new_disks_everywhere_free_founders_that_are_bound_to_different_lists() {
 #[test]
 fn a_view_that_no_node_sends_is_fetched() {
     let mut voter = Bench::new("a", 1, 1);
-    let settings = Settings { founders: ALL.iter().map(|name| id(name)).collect(), ..settings() };
+    let settings =
+        Settings { initial_voters: ALL.iter().map(|name| id(name)).collect(), ..settings() };
     let identity = Identity {
         id: id("a"),
         storage: disk(1),
@@ -268,7 +281,7 @@ fn a_view_that_no_node_sends_is_fetched() {
         Now::from(voter.now),
         Start { identity, settings, found, register, rng_seed: 1 },
     );
-    voter.quorum.note_cluster_epoch(Some(Epoch::GENESIS));
+    voter.quorum.note_cluster_epoch(Some(Epoch::FIRST));
     let mut told = |seconds: u32| {
         (0..10 * seconds).for_each(|_| voter.wait(100 * MS));
         voter.events()

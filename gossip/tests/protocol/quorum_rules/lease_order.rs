@@ -21,8 +21,8 @@ fn ask(voter: &mut Bench, number: u8) {
 }
 
 fn request(voter: &mut Bench, node: u8, number: u64) {
-    let wish = RequestKind::Acquire { lease: lease() };
-    voter.hear(node, Message::Request { owner: contender(node), number, wish });
+    let kind = RequestKind::Acquire { lease: lease() };
+    voter.hear(node, Message::Request { owner: contender(node), number, kind });
 }
 
 /// Lets the voter decide who gets the lease, and takes it back at once.

@@ -32,7 +32,7 @@ fn a_lease_is_asked_for_once_it_can_be_held() {
         matches!(
             output,
             Output::Send {
-                message: Message::Request { wish: RequestKind::Acquire { .. }, .. },
+                message: Message::Request { kind: RequestKind::Acquire { .. }, .. },
                 ..
             }
         )
@@ -128,7 +128,7 @@ fn a_holder_is_warned_a_third_before_the_end() {
     };
     owner.grant(request);
     owner.events();
-    let whole = lease_of(owner.chain.vouch_for, settings().rho, settings().margin);
+    let whole = lease_of(owner.chain.lease_length, settings().rho, settings().margin);
     let near =
         |at: Option<Duration>, due: Duration| at.is_some_and(|at| (due..due + MS).contains(&at));
 

@@ -5,7 +5,9 @@ use gossip::core::quorum::{Delta, Denial, Inapplicable, Message, RequestKind, Vi
 use gossip::{Event, Identity};
 
 use crate::quorum_rules::bench::Bench;
-use crate::quorum_rules::names::{genesis, id, incarnation_of, lease, subject, subjects, voters};
+use crate::quorum_rules::names::{
+    first_view, id, incarnation_of, lease, subject, subjects, voters,
+};
 
 fn leave(name: &str, incarnation: u64) -> Delta {
     Delta::Leave(subject(name, incarnation))
@@ -15,7 +17,7 @@ fn leave(name: &str, incarnation: u64) -> Delta {
 fn after(deltas: &[Delta]) -> View {
     deltas
         .iter()
-        .fold(genesis(), |view, delta| View::clone(&view.after(delta).expect("applicable")))
+        .fold(first_view(), |view, delta| View::clone(&view.after(delta).expect("applicable")))
 }
 
 /// Grants a lease to the first incarnation of x.
@@ -28,10 +30,10 @@ fn owned() -> Delta {
 #[test]
 fn no_node_leaves_while_its_previous_incarnation_owns_a_lease() {
     let view = after(&[owned()]);
-    assert_eq!(view.after(&leave("x", 2)).err(), Some(Inapplicable::EarlierLife));
+    assert_eq!(view.after(&leave("x", 2)).err(), Some(Inapplicable::EarlierIncarnation));
     assert_eq!(view.after(&leave("y", 2)).err(), None, "it is another's");
     let left = view.after(&leave("x", 1)).expect("its own handles are dead");
-    assert!(left.leases.is_empty() && left.is_gone(&id("x"), incarnation_of(1)));
+    assert!(left.leases.is_empty() && left.has_tombstone(&id("x"), incarnation_of(1)));
     let over = after(&[owned(), Delta::Suspend(subjects("x", 1)), Delta::Evict(subjects("x", 1))]);
     assert_eq!(over.after(&leave("x", 2)).err(), None);
 }
@@ -61,7 +63,7 @@ fn a_process_does_not_end_what_another_of_its_name_owns() {
         }
         voter.hear(
             8,
-            Message::Request { owner: other.clone(), number: 7, wish: RequestKind::Leave },
+            Message::Request { owner: other.clone(), number: 7, kind: RequestKind::Leave },
         );
         if granted_first {
             assert!(matches!(voter.said()[..], [Message::Snapshot { .. }]), "it is shown the view");
@@ -76,20 +78,20 @@ fn a_process_does_not_end_what_another_of_its_name_owns() {
 /// leave.
 #[test]
 fn a_voter_does_not_leave_and_neither_does_one_to_come() {
-    let sealed = after(&[Delta::Seal(voters([(4, "d"), (5, "e"), (6, "f")]))]);
-    let changed = View::clone(&sealed.after(&Delta::Change).expect("applicable"));
-    let votes = Some(Inapplicable::Votes);
+    let sealed = after(&[Delta::EnterJoint(voters([(4, "d"), (5, "e"), (6, "f")]))]);
+    let changed = View::clone(&sealed.after(&Delta::LeaveJoint).expect("applicable"));
+    let votes = Some(Inapplicable::Voter);
     for (view, old, new) in
-        [(genesis(), votes, None), (sealed, votes, votes), (changed, None, votes)]
+        [(first_view(), votes, None), (sealed, votes, votes), (changed, None, votes)]
     {
-        assert_eq!(view.after(&leave("b", 1)).err(), old, "{:?}", view.electorate);
-        assert_eq!(view.after(&leave("d", 1)).err(), new, "{:?}", view.electorate);
+        assert_eq!(view.after(&leave("b", 1)).err(), old, "{:?}", view.voter_config);
+        assert_eq!(view.after(&leave("d", 1)).err(), new, "{:?}", view.voter_config);
     }
 }
 
 /// Sends a leave request to the first voter. Returns its denials, and what it then proposes.
 fn on_leave_notice(voter: &mut Bench, owner: Identity) -> (Vec<Message>, Option<Delta>) {
-    voter.hear(8, Message::Request { owner, number: 7, wish: RequestKind::Leave });
+    voter.hear(8, Message::Request { owner, number: 7, kind: RequestKind::Leave });
     let denied = voter
         .said()
         .into_iter()
@@ -101,7 +103,7 @@ fn on_leave_notice(voter: &mut Bench, owner: Identity) -> (Vec<Message>, Option<
 /// A node whose `Leave` can never be decided gets a denial.
 #[test]
 fn a_node_that_may_not_leave_is_denied_it() {
-    let reason = Denial::EarlierLife;
+    let reason = Denial::EarlierIncarnation;
     let mut voter = Bench::new("a", 1, 1);
     voter.learn(owned());
     voter.write(true);
@@ -115,7 +117,7 @@ fn a_node_that_may_not_leave_is_denied_it() {
         voter.write(true);
         voter.outputs();
     }
-    voter.hear(8, Message::Request { owner: next, number: 8, wish: RequestKind::Leave });
+    voter.hear(8, Message::Request { owner: next, number: 8, kind: RequestKind::Leave });
     assert_eq!(voter.proposal(1), Some(leave("x", 2)));
 
     let mut voter = Bench::new("a", 1, 1);
@@ -129,7 +131,7 @@ fn a_node_that_may_not_leave_is_denied_it() {
     let mut owner = Bench::new("x", 8, 2);
     owner.quorum.leave(true);
     let number = owner.said().into_iter().find_map(|message| match message {
-        Message::Request { number, wish: RequestKind::Leave, .. } => Some(number),
+        Message::Request { number, kind: RequestKind::Leave, .. } => Some(number),
         _ => None,
     });
     owner.hear(1, Message::Denied { number: number.expect("it asks"), reason });

@@ -30,8 +30,8 @@ pub fn voters(list: [(u8, &str); 3]) -> Voters {
     voters
 }
 
-pub fn genesis() -> View {
-    View::genesis(
+pub fn first_view() -> View {
+    View::first(
         ClusterId(7),
         voters([(1, "a"), (2, "b"), (3, "c")]),
         LeaseLength::clamped(1000 * MS),

@@ -18,7 +18,7 @@ pub fn answer(voter: &mut Bench, about: Subject) -> Option<Opinion> {
 
 /// The same with another voter as the asker, or this voter itself.
 fn answer_to(voter: &mut Bench, asker: u8, about: Subject) -> Option<Opinion> {
-    voter.hear(asker, Message::Ask { question: 1, subject: about });
+    voter.hear(asker, Message::Query { question: 1, subject: about });
     voter.outputs().into_iter().find_map(|output| match output {
         Output::Send { message: Message::Answer { opinion, .. }, .. } => Some(opinion),
         _ => None,
@@ -119,9 +119,11 @@ fn what_observers_do_not_hear_says_nothing_to_a_voter_that_has_just_come_back() 
     for (returned, expected) in [(true, Opinion::Unsure), (false, Opinion::Suspect)] {
         let mut voter = Bench::new("b", 2, 1);
         voter.sees.observers = vec![Key(1)];
-        voter.hear(1, Message::Ask { question: 2, subject: subject("y", 1) });
+        voter.hear(1, Message::Query { question: 2, subject: subject("y", 1) });
         let poll = voter.outputs().into_iter().find_map(|output| match output {
-            Output::Send { to, message: Message::Inquire { question, .. } } => Some((to, question)),
+            Output::Send { to, message: Message::ObserverPoll { question, .. } } => {
+                Some((to, question))
+            }
             _ => None,
         });
         let (observer, question) = poll.expect("asks the observer");
@@ -129,8 +131,9 @@ fn what_observers_do_not_hear_says_nothing_to_a_voter_that_has_just_come_back() 
             voter.sees.returned.insert(id("c"), voter.now);
             voter.sees.silent_voters = vec![id("a")];
         }
-        let message = Message::Testimony { question, opinion: Opinion::Suspect, silent_ms: 5000 };
-        let envelope = Envelope { genesis: voter.chain.genesis, from: disk(9), message };
+        let message =
+            Message::ObserverReply { question, opinion: Opinion::Suspect, silent_ms: 5000 };
+        let envelope = Envelope { cluster_id: voter.chain.cluster_id, from: disk(9), message };
         voter.quorum.handle_message(Now::from(voter.now), &voter.sees, observer, &envelope);
         let answers: Vec<Opinion> = voter
             .outputs()
@@ -218,14 +221,15 @@ fn answer_of_observers(
 ) -> (Option<Opinion>, bool, Option<Opinion>) {
     let mut voter = Bench::new("b", 2, 1);
     voter.sees.observers = (1..=observers).map(Key).collect();
-    voter.hear(1, Message::Ask { question: 2, subject: subject("y", 1) });
+    voter.hear(1, Message::Query { question: 2, subject: subject("y", 1) });
     let mut replies = replies.iter();
     for output in voter.outputs() {
-        if let Output::Send { to: observer, message: Message::Inquire { question, .. } } = output
+        if let Output::Send { to: observer, message: Message::ObserverPoll { question, .. } } =
+            output
             && let Some(&opinion) = replies.next()
         {
-            let message = Message::Testimony { question, opinion, silent_ms: 5000 };
-            let envelope = Envelope { genesis: voter.chain.genesis, from: disk(9), message };
+            let message = Message::ObserverReply { question, opinion, silent_ms: 5000 };
+            let envelope = Envelope { cluster_id: voter.chain.cluster_id, from: disk(9), message };
             voter.quorum.handle_message(Now::from(voter.now), &voter.sees, observer, &envelope);
         }
     }
@@ -241,7 +245,7 @@ fn answer_of_observers(
                 } => {
                     opinion = Some(said);
                 }
-                Output::Call { member, question } if member == id("y").key() => {
+                Output::Probe { member, question } if member == id("y").key() => {
                     called = true;
                     if answers {
                         let incarnation = incarnation_of(1);
@@ -268,12 +272,12 @@ fn answer_of_observers(
 fn a_poll_from_before_a_suspension_is_not_waited_for_after_it() {
     let mut voter = Bench::new("b", 2, 1);
     voter.sees.observers = (1..=4).map(Key).collect();
-    voter.hear(1, Message::Ask { question: 2, subject: subject("y", 1) });
+    voter.hear(1, Message::Query { question: 2, subject: subject("y", 1) });
     assert!(
         voter
             .outputs()
             .iter()
-            .any(|o| matches!(o, Output::Send { message: Message::Inquire { .. }, .. }))
+            .any(|o| matches!(o, Output::Send { message: Message::ObserverPoll { .. }, .. }))
     );
     voter.learn(Delta::Suspend(subjects("y", 1)));
     voter.write(true);
@@ -356,12 +360,12 @@ fn a_lost_poll_reply_does_not_decide_where_observers_disagree() {
 fn observers_that_do_not_answer_are_asked_again() {
     let mut voter = Bench::new("b", 2, 1);
     voter.sees.observers = (1..=4).map(Key).collect();
-    voter.hear(1, Message::Ask { question: 2, subject: subject("y", 1) });
+    voter.hear(1, Message::Query { question: 2, subject: subject("y", 1) });
     let mut asked = Vec::new();
     for _ in 0..25 {
         let mut now = Vec::new();
         for output in voter.outputs() {
-            if let Output::Send { to, message: Message::Inquire { question, .. } } = output {
+            if let Output::Send { to, message: Message::ObserverPoll { question, .. } } = output {
                 now.push((to, question));
             }
         }
@@ -369,12 +373,12 @@ fn observers_that_do_not_answer_are_asked_again() {
         let answering =
             if asked.is_empty() { &now[..2.min(now.len())] } else { &now[..1.min(now.len())] };
         for (observer, question) in answering {
-            let message = Message::Testimony {
+            let message = Message::ObserverReply {
                 question: *question,
                 opinion: Opinion::Trust,
                 silent_ms: 5000,
             };
-            let envelope = Envelope { genesis: voter.chain.genesis, from: disk(9), message };
+            let envelope = Envelope { cluster_id: voter.chain.cluster_id, from: disk(9), message };
             voter.quorum.handle_message(Now::from(voter.now), &voter.sees, *observer, &envelope);
         }
         asked.extend((!now.is_empty()).then_some(now.len()));
@@ -402,9 +406,9 @@ fn a_call_that_is_not_answered_does_not_outweigh_an_observer_that_hears_the_node
 
 /// An observer's reply to a poll about a subject.
 fn poll_reply(observer: &mut Bench, about: Subject) -> Option<Opinion> {
-    observer.hear(1, Message::Inquire { question: 4, subject: about });
+    observer.hear(1, Message::ObserverPoll { question: 4, subject: about });
     observer.outputs().into_iter().find_map(|output| match output {
-        Output::Send { message: Message::Testimony { question: 4, opinion, .. }, .. } => {
+        Output::Send { message: Message::ObserverReply { question: 4, opinion, .. }, .. } => {
             Some(opinion)
         }
         _ => None,
@@ -445,12 +449,12 @@ fn a_node_is_not_lost_with_one_call() {
     for lost in 0..4 {
         let mut voter = Bench::new("b", 2, 1);
         voter.sees.observers = (1..=4).map(Key).collect();
-        voter.hear(1, Message::Ask { question: 2, subject: subject("y", 1) });
+        voter.hear(1, Message::Query { question: 2, subject: subject("y", 1) });
         let (mut calls, mut answers) = (0, Vec::new());
         for _ in 0..45 {
             for output in voter.outputs() {
                 match output {
-                    Output::Call { question, .. } => {
+                    Output::Probe { question, .. } => {
                         calls += 1;
                         if calls > lost {
                             voter.quorum.handle_probe_reply(
@@ -482,9 +486,9 @@ fn a_node_is_not_lost_with_one_call() {
 fn a_later_query_is_not_answered_with_earlier_poll_replies() {
     let mut voter = Bench::new("b", 2, 1);
     voter.sees.observers = (1..=4).map(Key).collect();
-    voter.hear(1, Message::Ask { question: 2, subject: subject("y", 1) });
+    voter.hear(1, Message::Query { question: 2, subject: subject("y", 1) });
     voter.pass(200 * MS);
-    voter.hear(1, Message::Ask { question: 3, subject: subject("y", 1) });
+    voter.hear(1, Message::Query { question: 3, subject: subject("y", 1) });
     voter.pass(220 * MS);
     let questions = |output: Output| match output {
         Output::Send { message: Message::Answer { question, .. }, .. } => Some(question),
@@ -501,10 +505,10 @@ fn a_node_that_could_not_be_probed_is_not_suspected_by_a_voter_that_has_just_sta
     let answer_at = |age| {
         let mut voter = Bench::new("b", 2, 1);
         voter.wait(age);
-        voter.hear(1, Message::Ask { question: 2, subject: subject("y", 1) });
+        voter.hear(1, Message::Query { question: 2, subject: subject("y", 1) });
         voter.wait(MS);
         for output in voter.outputs() {
-            if let Output::Call { question, .. } = output {
+            if let Output::Probe { question, .. } = output {
                 voter.quorum.handle_address_unknown(question);
             }
         }
@@ -525,15 +529,16 @@ fn a_node_that_could_not_be_probed_is_not_suspected_by_a_voter_that_has_just_sta
 fn a_reply_from_a_node_that_was_not_polled_is_not_counted() {
     let mut voter = Bench::new("b", 2, 1);
     voter.sees.observers = (1..=3).map(Key).collect();
-    voter.hear(1, Message::Ask { question: 2, subject: subject("y", 1) });
+    voter.hear(1, Message::Query { question: 2, subject: subject("y", 1) });
     let polled = |output| match output {
-        Output::Send { message: Message::Inquire { question, .. }, .. } => Some(question),
+        Output::Send { message: Message::ObserverPoll { question, .. }, .. } => Some(question),
         _ => None,
     };
     let question = voter.outputs().into_iter().find_map(polled).expect("it asks");
     let answered = |voter: &mut Bench, from: Recipient| {
-        let message = Message::Testimony { question, opinion: Opinion::Suspect, silent_ms: 5000 };
-        let envelope = Envelope { genesis: voter.chain.genesis, from: disk(9), message };
+        let message =
+            Message::ObserverReply { question, opinion: Opinion::Suspect, silent_ms: 5000 };
+        let envelope = Envelope { cluster_id: voter.chain.cluster_id, from: disk(9), message };
         voter.quorum.handle_message(Now::from(voter.now), &voter.sees, from, &envelope);
         let answers =
             |o: &Output| matches!(o, Output::Send { message: Message::Answer { .. }, .. });
@@ -555,14 +560,14 @@ fn a_reply_from_a_node_that_was_not_polled_is_not_counted() {
 fn a_poll_reply_counts_from_an_observer_that_has_no_view_yet() {
     let mut voter = Bench::new("b", 2, 1);
     voter.sees.observers = vec![Key(1)];
-    voter.hear(1, Message::Ask { question: 2, subject: subject("y", 1) });
+    voter.hear(1, Message::Query { question: 2, subject: subject("y", 1) });
     let polled = |output| match output {
-        Output::Send { message: Message::Inquire { question, .. }, .. } => Some(question),
+        Output::Send { message: Message::ObserverPoll { question, .. }, .. } => Some(question),
         _ => None,
     };
     let question = voter.outputs().into_iter().find_map(polled).expect("it asks");
-    let message = Message::Testimony { question, opinion: Opinion::Suspect, silent_ms: 5000 };
-    let envelope = Envelope { genesis: ClusterId(0), from: disk(9), message };
+    let message = Message::ObserverReply { question, opinion: Opinion::Suspect, silent_ms: 5000 };
+    let envelope = Envelope { cluster_id: ClusterId(0), from: disk(9), message };
     voter.quorum.handle_message(
         Now::from(voter.now),
         &voter.sees,

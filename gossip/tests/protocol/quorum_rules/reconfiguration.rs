@@ -13,19 +13,22 @@ use crate::quorum_rules::names::{MS, disk, id, voters};
 /// certified it.
 fn sealed() -> Bench {
     let mut voter = Bench::new("a", 1, 1);
-    voter.learn(Delta::Seal(voters([(4, "d"), (5, "e"), (6, "f")])));
+    voter.learn(Delta::EnterJoint(voters([(4, "d"), (5, "e"), (6, "f")])));
     voter.write(true);
     voter.pass(1100 * MS);
-    say_sealed(&mut voter, &[2, 3]);
+    say_progress(&mut voter, &[2, 3]);
     voter.outputs();
     voter
 }
 
 /// These voters report that they have stored the joint configuration. The old ones certify it.
-fn say_sealed(voter: &mut Bench, who: &[u8]) {
-    let (epoch, seal) = (voter.chain.epoch, voter.chain.electorate.since);
+fn say_progress(voter: &mut Bench, who: &[u8]) {
+    let (epoch, seal) = (voter.chain.epoch, voter.chain.voter_config.since);
     for &number in who {
-        voter.hear(number, Message::Sealed { epoch, certified: (number < 4).then_some(seal) });
+        voter.hear(
+            number,
+            Message::JointProgress { epoch, certified: (number < 4).then_some(seal) },
+        );
     }
 }
 
@@ -47,14 +50,14 @@ fn proposed_within(
 }
 
 #[test]
-fn the_vote_goes_to_next_voters_that_have_the_seal_and_are_there() {
+fn the_vote_goes_to_next_voters_that_have_the_joint_view_and_are_there() {
     let mut voter = sealed();
-    say_sealed(&mut voter, &[1, 4, 5]);
+    say_progress(&mut voter, &[1, 4, 5]);
     assert_eq!(voter.proposal(1), None, "it asks them once more");
     answer(&mut voter, &[4]);
     assert_eq!(voter.proposal(1), None, "one of three");
     answer(&mut voter, &[5]);
-    assert_eq!(voter.proposal(1), Some(Delta::Change));
+    assert_eq!(voter.proposal(1), Some(Delta::LeaveJoint));
 }
 
 /// These next voters confirm that they are reachable.
@@ -69,7 +72,7 @@ fn answer(voter: &mut Bench, who: &[u8]) {
 #[test]
 fn a_final_poll_finds_failed_voters_that_no_node_has_missed_yet() {
     let mut voter = sealed();
-    say_sealed(&mut voter, &[1, 4, 5]);
+    say_progress(&mut voter, &[1, 4, 5]);
     for _ in 0..4 {
         voter.wait(100 * MS);
         assert_eq!(voter.proposal(1), None);
@@ -78,30 +81,30 @@ fn a_final_poll_finds_failed_voters_that_no_node_has_missed_yet() {
 
 /// They stored the joint configuration, and crashed before the old vouchers had expired.
 #[test]
-fn next_voters_that_have_fallen_silent_do_not_count_and_the_seal_is_taken_back() {
+fn next_voters_that_have_fallen_silent_do_not_count_and_the_change_is_aborted() {
     let mut voter = Bench::new("a", 1, 1);
-    voter.learn(Delta::Seal(voters([(4, "d"), (5, "e"), (6, "f")])));
+    voter.learn(Delta::EnterJoint(voters([(4, "d"), (5, "e"), (6, "f")])));
     voter.write(true);
-    say_sealed(&mut voter, &[4, 5, 6]);
+    say_progress(&mut voter, &[4, 5, 6]);
     voter.sees.silent_voters = vec![id("e"), id("f")];
     voter.pass(600 * MS);
     assert_eq!(voter.proposal(1), None);
-    let delta = proposed_within(&mut voter, 2000 * MS, |voter| say_sealed(voter, &[1, 2, 3, 4]));
-    assert_eq!(delta, Some(Delta::Unseal));
+    let delta = proposed_within(&mut voter, 2000 * MS, |voter| say_progress(voter, &[1, 2, 3, 4]));
+    assert_eq!(delta, Some(Delta::AbortJoint));
 }
 
 /// One of the next voters is slow. As long as it is heard, the change waits for it.
 #[test]
-fn a_seal_is_not_taken_back_from_next_voters_that_are_heard() {
+fn a_change_is_not_aborted_with_next_voters_that_are_heard() {
     let mut voter = sealed();
     assert_eq!(
-        proposed_within(&mut voter, 5000 * MS, |voter| say_sealed(voter, &[1, 2, 3, 4])),
+        proposed_within(&mut voter, 5000 * MS, |voter| say_progress(voter, &[1, 2, 3, 4])),
         None
     );
-    say_sealed(&mut voter, &[1, 4, 6]);
+    say_progress(&mut voter, &[1, 4, 6]);
     assert_eq!(voter.proposal(1), None, "it asks them once more");
     answer(&mut voter, &[4, 6]);
-    assert_eq!(voter.proposal(1), Some(Delta::Change));
+    assert_eq!(voter.proposal(1), Some(Delta::LeaveJoint));
 }
 
 fn names(list: &[&str]) -> Names {
@@ -118,7 +121,7 @@ fn a_request_for_absent_voters_lapses() {
     let asks = |owner: &mut Bench| {
         owner.wait(500 * MS);
         let said = owner.said();
-        said.iter().any(|m| matches!(m, Message::Request { wish: RequestKind::Change { .. }, .. }))
+        said.iter().any(|m| matches!(m, Message::Request { kind: RequestKind::Change { .. }, .. }))
     };
     for _ in 0..100 {
         assert!(asks(&mut owner));
@@ -137,11 +140,11 @@ fn two_requests_do_not_replace_each_other() {
     owner.wait(500 * MS);
     let requests: Vec<RequestKind> = owner.said().into_iter().filter_map(request_kind).collect();
     let has = |wanted: fn(&RequestKind) -> bool| requests.iter().any(wanted);
-    assert!(has(|wish| matches!(wish, RequestKind::Change { .. })), "{requests:?}");
-    assert!(has(|wish| matches!(wish, RequestKind::SetVouch { .. })), "{requests:?}");
+    assert!(has(|kind| matches!(kind, RequestKind::Change { .. })), "{requests:?}");
+    assert!(has(|kind| matches!(kind, RequestKind::SetLeaseLength { .. })), "{requests:?}");
     owner.quorum.change_voters(names(&["a", "c"]));
     owner.wait(500 * MS);
-    let changes = owner.said().into_iter().filter_map(request_kind).filter_map(|wish| match wish {
+    let changes = owner.said().into_iter().filter_map(request_kind).filter_map(|kind| match kind {
         RequestKind::Change { voters, .. } => Some(voters),
         _ => None,
     });
@@ -149,18 +152,18 @@ fn two_requests_do_not_replace_each_other() {
 }
 
 fn request_kind(message: Message) -> Option<RequestKind> {
-    if let Message::Request { wish, .. } = message { Some(wish) } else { None }
+    if let Message::Request { kind, .. } = message { Some(kind) } else { None }
 }
 
 #[test]
 fn a_node_that_waits_for_the_disks_of_all_names_proposes_nothing() {
     let mut voter = Bench::new("a", 1, 1);
     let (owner, voters) = (voter.owner(), names(&["a", "d"]));
-    let wish = RequestKind::Change { voters, since: voter.chain.electorate.since };
-    voter.hear(2, Message::Request { owner, number: 1, wish });
+    let kind = RequestKind::Change { voters, since: voter.chain.voter_config.since };
+    voter.hear(2, Message::Request { owner, number: 1, kind });
     voter.hear(1, Message::Enlisted { name: id("a") });
     assert_eq!(voter.proposal(1), None);
     voter.hear(4, Message::Enlisted { name: id("d") });
-    let Some(Delta::Seal(next)) = voter.proposal(1) else { panic!("both are there") };
+    let Some(Delta::EnterJoint(next)) = voter.proposal(1) else { panic!("both are there") };
     assert!(next.contains(&disk(1)) && next.contains(&disk(4)));
 }

@@ -15,9 +15,9 @@ use crate::quorum_rules::bench::Bench;
 use crate::quorum_rules::names::{MS, disk, id, incarnation_of, lease, subject, voters};
 
 /// Whether a voter that hears this request begins to enlist the next voters.
-fn begins(voter: &mut Bench, wish: RequestKind) -> bool {
+fn begins(voter: &mut Bench, kind: RequestKind) -> bool {
     let owner = voter.owner();
-    voter.hear(2, Message::Request { owner, number: 1, wish });
+    voter.hear(2, Message::Request { owner, number: 1, kind });
     let enlists = |output: &Output| matches!(output, Output::Send { message: Message::Enlist, .. });
     voter.outputs().iter().any(enlists)
 }
@@ -31,28 +31,28 @@ fn change(since: Epoch) -> RequestKind {
 #[test]
 fn a_late_copy_of_a_change_of_voters_is_not_obeyed_again() {
     let mut voter = Bench::new("a", 1, 1);
-    assert!(begins(&mut voter, change(Epoch::GENESIS)));
+    assert!(begins(&mut voter, change(Epoch::FIRST)));
     // The change is decided, and then the change back.
     let (first, other) =
-        (voter.chain.electorate.voters.clone(), voters([(4, "d"), (5, "e"), (6, "f")]));
+        (voter.chain.voter_config.voters.clone(), voters([(4, "d"), (5, "e"), (6, "f")]));
     for next in [other, first] {
-        voter.learn(Delta::Seal(next));
-        voter.learn(Delta::Change);
+        voter.learn(Delta::EnterJoint(next));
+        voter.learn(Delta::LeaveJoint);
     }
     voter.write(true);
-    let since = voter.chain.electorate.since;
-    assert!(voter.chain.electorate.votes(&disk(1)) && since > Epoch::GENESIS);
-    assert!(!begins(&mut voter, change(Epoch::GENESIS)));
+    let since = voter.chain.voter_config.since;
+    assert!(voter.chain.voter_config.votes(&disk(1)) && since > Epoch::FIRST);
+    assert!(!begins(&mut voter, change(Epoch::FIRST)));
     assert!(begins(&mut voter, change(since)));
 }
 
 /// An aborted joint configuration is not a completed change, even if only the storage ids differ
 /// and the names are the same. The node requests the change again.
 #[test]
-fn a_change_whose_seal_was_taken_back_is_asked_for_again() {
+fn a_change_that_was_aborted_is_asked_for_again() {
     let mut owner = Bench::new("x", 8, 1);
     let names =
-        owner.chain.electorate.voters.iter().map(|(_, name)| name.clone()).collect::<Vec<_>>();
+        owner.chain.voter_config.voters.iter().map(|(_, name)| name.clone()).collect::<Vec<_>>();
     let mut wanted = Names::default();
     assert!(names.into_iter().all(|name| wanted.insert(name, ())));
     owner.quorum.change_voters(wanted);
@@ -62,7 +62,7 @@ fn a_change_whose_seal_was_taken_back_is_asked_for_again() {
             matches!(
                 output,
                 Output::Send {
-                    message: Message::Request { wish: RequestKind::Change { .. }, .. },
+                    message: Message::Request { kind: RequestKind::Change { .. }, .. },
                     ..
                 }
             )
@@ -72,10 +72,10 @@ fn a_change_whose_seal_was_taken_back_is_asked_for_again() {
     assert!(asks(&mut owner));
     let next = voters([(1, "a"), (2, "b"), (4, "c")]);
     for (delta, asked) in [
-        (Delta::Seal(next.clone()), true),
-        (Delta::Unseal, true),
-        (Delta::Seal(next), true),
-        (Delta::Change, false),
+        (Delta::EnterJoint(next.clone()), true),
+        (Delta::AbortJoint, true),
+        (Delta::EnterJoint(next), true),
+        (Delta::LeaveJoint, false),
     ] {
         owner.learn(delta);
         owner.write(true);
@@ -95,14 +95,16 @@ fn a_late_answer_of_a_lost_disk_makes_it_no_voter() {
         boot: Minor::announce([number; 11]),
     };
     voter.sees.heard = vec![identity(4, "x")];
-    assert!(begins(&mut voter, change(Epoch::GENESIS)));
+    assert!(begins(&mut voter, change(Epoch::FIRST)));
     let enlisted = || Message::Enlisted { name: id("x") };
     voter.hear(9, enlisted());
     voter.wait(100 * MS);
     assert_eq!(voter.proposal(1), None, "disk 9 is not heard under this name");
     voter.hear(4, enlisted());
     voter.wait(100 * MS);
-    assert!(matches!(voter.proposal(1), Some(Delta::Seal(next)) if next.get(&disk(4)).is_some()));
+    assert!(
+        matches!(voter.proposal(1), Some(Delta::EnterJoint(next)) if next.get(&disk(4)).is_some())
+    );
 }
 
 #[test]
@@ -110,16 +112,19 @@ fn a_late_copy_does_not_take_back_another_seal() {
     let mut voter = Bench::new("a", 1, 1);
     let other = voters([(4, "d"), (5, "e"), (6, "f")]);
     let mut sealed = Vec::new();
-    for delta in [Delta::Seal(other.clone()), Delta::Unseal, Delta::Seal(other)] {
+    for delta in [Delta::EnterJoint(other.clone()), Delta::AbortJoint, Delta::EnterJoint(other)] {
         voter.learn(delta);
-        sealed.push(voter.chain.electorate.since);
+        sealed.push(voter.chain.voter_config.since);
     }
     voter.write(true);
     _ = voter.outputs();
     for (since, obeyed) in [(sealed[0], false), (sealed[2], true)] {
         let owner = voter.owner();
-        voter.hear(2, Message::Request { owner, number: 1, wish: RequestKind::Unseal { since } });
-        assert_eq!(voter.proposal(1) == Some(Delta::Unseal), obeyed);
+        voter.hear(
+            2,
+            Message::Request { owner, number: 1, kind: RequestKind::AbortJoint { since } },
+        );
+        assert_eq!(voter.proposal(1) == Some(Delta::AbortJoint), obeyed);
     }
 }
 
@@ -135,7 +140,7 @@ fn a_length_of_vouchers_that_the_settings_do_not_allow_is_neither_asked_for_nor_
             matches!(
                 output,
                 Output::Send {
-                    message: Message::Request { wish: RequestKind::SetVouch { .. }, .. },
+                    message: Message::Request { kind: RequestKind::SetLeaseLength { .. }, .. },
                     ..
                 }
             )
@@ -144,10 +149,12 @@ fn a_length_of_vouchers_that_the_settings_do_not_allow_is_neither_asked_for_nor_
 
         let mut voter = Bench::new("a", 1, 1);
         let owner = voter.owner();
-        voter
-            .hear(2, Message::Request { owner, number: 1, wish: RequestKind::SetVouch { length } });
+        voter.hear(
+            2,
+            Message::Request { owner, number: 1, kind: RequestKind::SetLeaseLength { length } },
+        );
         voter.wait(MS);
-        assert_eq!(voter.proposal(1), allowed.then_some(Delta::SetVouch(length)), "{ms} ms");
+        assert_eq!(voter.proposal(1), allowed.then_some(Delta::SetLeaseLength(length)), "{ms} ms");
     }
 }
 
@@ -157,7 +164,7 @@ fn a_length_of_vouchers_that_the_settings_do_not_allow_is_neither_asked_for_nor_
 fn leases_are_unfit_only_if_they_are_too_short() {
     for (ms, fit) in [(499, false), (500, true), (2001, true), (60_000, true)] {
         assert_eq!(
-            crate::quorum_rules::bench::settings().check_lease(ms * MS).is_ok(),
+            crate::quorum_rules::bench::settings().check_lease_length(ms * MS).is_ok(),
             fit,
             "{ms} ms"
         );
@@ -169,7 +176,7 @@ fn leases_are_unfit_only_if_they_are_too_short() {
 #[test]
 fn the_length_of_vouchers_that_there_is_is_not_asked_for() {
     let mut owner = Bench::new("x", 8, 1);
-    let there_is = owner.chain.vouch_for.get();
+    let there_is = owner.chain.lease_length.get();
     owner.quorum.set_lease_length(there_is).expect("allowed");
     assert!(owner.quorum.is_idle());
     // Such a call does withdraw an earlier request for another length.
@@ -184,19 +191,19 @@ fn the_length_of_vouchers_that_there_is_is_not_asked_for() {
 #[test]
 fn a_joint_configuration_is_aborted_on_request() {
     let mut owner = Bench::new("x", 8, 1);
-    owner.learn(Delta::Seal(voters([(4, "d"), (5, "e"), (6, "f")])));
+    owner.learn(Delta::EnterJoint(voters([(4, "d"), (5, "e"), (6, "f")])));
     owner.write(true);
     owner.outputs();
     owner.quorum.abort_reconfig();
-    let since = owner.chain.electorate.since;
+    let since = owner.chain.voter_config.since;
     let asks = |output: &Output| {
-        let Output::Send { message: Message::Request { wish, .. }, .. } = output else {
+        let Output::Send { message: Message::Request { kind, .. }, .. } = output else {
             return false;
         };
-        *wish == RequestKind::Unseal { since }
+        *kind == RequestKind::AbortJoint { since }
     };
     assert!(owner.outputs().iter().any(asks));
-    owner.learn(Delta::Unseal);
+    owner.learn(Delta::AbortJoint);
     owner.write(true);
     assert!(owner.quorum.is_idle());
 }
@@ -239,7 +246,7 @@ fn a_request_for_the_current_voters_is_reported_as_unchanged() {
     let mut voter = Bench::new("a", 1, 1);
     assert!(begins(
         &mut voter,
-        RequestKind::Change { voters: wanted.clone(), since: Epoch::GENESIS }
+        RequestKind::Change { voters: wanted.clone(), since: Epoch::FIRST }
     ));
     for (disk, name) in [(1, "a"), (2, "b"), (3, "c")] {
         voter.hear(disk, Message::Enlisted { name: id(name) });
@@ -264,7 +271,7 @@ fn a_request_for_the_current_voters_is_reported_as_unchanged() {
 #[test]
 fn a_leaving_node_drops_its_pending_requests() {
     let mut voter = Bench::new("a", 1, 1);
-    let RequestKind::Change { voters, .. } = change(Epoch::GENESIS) else { panic!("it is one") };
+    let RequestKind::Change { voters, .. } = change(Epoch::FIRST) else { panic!("it is one") };
     voter.quorum.change_voters(voters);
     assert!(!voter.quorum.is_idle());
     voter.quorum.leave(false);
@@ -274,19 +281,23 @@ fn a_leaving_node_drops_its_pending_requests() {
 /// S2: an incarnation whose tombstone has been dropped may still have a request in flight. An
 /// incarnation that is heard is alive, and its request counts.
 #[test]
-fn an_incarnation_that_the_floor_has_passed_is_granted_nothing_unless_it_is_heard() {
-    for (floor, heard, granted) in [(0, false, true), (1, false, false), (1, true, true)] {
+fn an_incarnation_that_the_low_water_mark_has_passed_is_granted_nothing_unless_it_is_heard() {
+    for (low_water_mark, heard, granted) in [(0, false, true), (1, false, false), (1, true, true)] {
         let mut voter = Bench::new("a", 1, 1);
         let owner = voter.owner();
         voter.sees.heard = heard.then(|| owner.clone()).into_iter().collect();
-        let floor = (floor > 0).then(|| incarnation_of(floor));
+        let low_water_mark = (low_water_mark > 0).then(|| incarnation_of(low_water_mark));
         let own = Identity { id: id("a"), storage: disk(1), ..owner.clone() };
-        voter.begin_with(own, View { floor, ..voter.chain.clone() });
+        voter.begin_with(own, View { low_water_mark, ..voter.chain.clone() });
         voter.hear(
             2,
-            Message::Request { owner, number: 1, wish: RequestKind::Acquire { lease: lease() } },
+            Message::Request { owner, number: 1, kind: RequestKind::Acquire { lease: lease() } },
         );
-        assert_eq!(voter.proposal(1).is_some(), granted, "floor {floor:?}, heard: {heard}");
+        assert_eq!(
+            voter.proposal(1).is_some(),
+            granted,
+            "floor {low_water_mark:?}, heard: {heard}"
+        );
     }
 }
 
@@ -297,14 +308,14 @@ fn an_incarnation_that_the_floor_has_passed_is_granted_nothing_unless_it_is_hear
 fn long_vouchers_of_long_ago_do_not_hold_up_a_change_of_voters() {
     let mut voter = Bench::new("a", 1, 1);
     for length in [30_000 * MS, 1000 * MS] {
-        voter.learn(Delta::SetVouch(LeaseLength::clamped(length)));
+        voter.learn(Delta::SetLeaseLength(LeaseLength::clamped(length)));
         voter.write(true);
     }
     let certifies = |voter: &mut Bench| {
         voter
             .said()
             .iter()
-            .any(|message| matches!(message, Message::Sealed { certified: Some(_), .. }))
+            .any(|message| matches!(message, Message::JointProgress { certified: Some(_), .. }))
     };
     let vouches = |voter: &mut Bench| {
         let (owner, now) = (voter.owner(), Now::from(voter.now).into());
@@ -312,7 +323,7 @@ fn long_vouchers_of_long_ago_do_not_hold_up_a_change_of_voters() {
     };
     voter.pass(31_000 * MS);
     assert!(vouches(&mut voter));
-    voter.learn(Delta::Seal(voters([(4, "d"), (5, "e"), (6, "f")])));
+    voter.learn(Delta::EnterJoint(voters([(4, "d"), (5, "e"), (6, "f")])));
     voter.write(true);
     voter.pass(900 * MS);
     assert!(!certifies(&mut voter), "the last voucher has yet to run out");

@@ -29,7 +29,7 @@ fn ask(voter: &mut Bench, intervals: u32) -> (BTreeMap<Subject, usize>, usize) {
         voter.write(true);
         for output in voter.outputs() {
             match output {
-                Output::Send { message: Message::Ask { question, subject }, .. } => {
+                Output::Send { message: Message::Query { question, subject }, .. } => {
                     *asked.entry(subject.clone()).or_default() += 1;
                     let doubted = voter.sees.doubted.contains(&subject);
                     for from in (1..=3).filter(|_| doubted) {
@@ -88,7 +88,7 @@ fn many_are_not_always_asked_about_in_the_same_order() {
             for output in voter.outputs() {
                 if let Output::Send {
                     to: Recipient::Voter(to),
-                    message: Message::Ask { subject, .. },
+                    message: Message::Query { subject, .. },
                 } = output
                     && to == disk(2)
                 {

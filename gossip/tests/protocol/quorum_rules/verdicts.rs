@@ -41,7 +41,7 @@ impl Bench {
     /// Both other voters answer the queries in `asked` with what `think` returns, if anything.
     fn answered(&mut self, asked: Vec<Message>, think: impl Fn(&Subject) -> Option<Opinion>) {
         for message in asked {
-            let Message::Ask { question, subject } = message else { continue };
+            let Message::Query { question, subject } = message else { continue };
             for from in 2..=3 {
                 if let Some(opinion) = think(&subject) {
                     self.hear(
@@ -53,9 +53,9 @@ impl Bench {
         }
     }
 
-    fn request(&mut self, number: u64, wish: RequestKind) {
+    fn request(&mut self, number: u64, kind: RequestKind) {
         let owner = self.owner();
-        self.hear(8, Message::Request { owner, number, wish });
+        self.hear(8, Message::Request { owner, number, kind });
     }
 }
 
@@ -90,7 +90,7 @@ fn verdicts_go_first() {
     voter.wait(MS);
     let asked = voter.said();
     voter.hold_back();
-    let since = voter.chain.electorate.since;
+    let since = voter.chain.voter_config.since;
     let mut names = Names::default();
     assert!(names.insert(id("d"), ()));
     voter.request(1, RequestKind::Acquire { lease: lease() });
@@ -103,7 +103,7 @@ fn verdicts_go_first() {
         voter.follow(&expected);
     }
     let seal = voter.proposal(1).expect("the next voters have been found");
-    assert!(matches!(seal, Delta::Seal(_)), "{seal:?}");
+    assert!(matches!(seal, Delta::EnterJoint(_)), "{seal:?}");
     voter.follow(&seal);
     assert_eq!(voter.proposal(1), None, "a seal is in force");
     voter.wait(200 * MS);

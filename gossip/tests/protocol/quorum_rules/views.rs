@@ -5,11 +5,11 @@ use std::sync::Arc;
 use gossip::Identity;
 use gossip::core::Minor;
 use gossip::core::quorum::{
-    Cause, Delta, GONE_MAX, Inapplicable, Moment, Subjects, Tombstone, View, Vouching,
+    Cause, Delta, Inapplicable, Moment, Subjects, TOMBSTONES_MAX, Tombstone, View, Vouching,
 };
 use gossip::lease::Epoch;
 
-use crate::quorum_rules::names::{disk, genesis, id, incarnation_of, lease, subject, subjects};
+use crate::quorum_rules::names::{disk, first_view, id, incarnation_of, lease, subject, subjects};
 
 /// How many incarnations one view can end, at most.
 const TOGETHER: usize = 8;
@@ -59,11 +59,12 @@ fn vouches(view: &View, incarnation: u64) -> bool {
 #[test]
 fn a_tombstone_or_suspension_covers_all_previous_incarnations() {
     let (mut gone, mut suspended) = (0, 0);
-    explore(&genesis(), &deltas(), 5, &mut |before, delta, view| {
-        let is_gone = |view: &View, i: u64| view.is_gone(&id("x"), incarnation_of(i));
+    explore(&first_view(), &deltas(), 5, &mut |before, delta, view| {
+        let is_gone = |view: &View, i: u64| view.has_tombstone(&id("x"), incarnation_of(i));
         let is_good = |i: u64| view.is_good(&id("x"), incarnation_of(i));
         for higher in INCARNATIONS {
-            let what = format!("x@{higher} after {delta:?}: {:?}, {:?}", view.gone, view.suspended);
+            let what =
+                format!("x@{higher} after {delta:?}: {:?}, {:?}", view.tombstones, view.suspended);
             assert!(!is_gone(before, higher) || is_gone(view, higher), "it is alive again: {what}");
             assert_eq!(vouches(view, higher), is_good(higher), "{what}");
             for lower in 1..=higher {
@@ -91,14 +92,14 @@ fn a_tombstone_or_suspension_covers_all_previous_incarnations() {
 /// vouchers again.
 #[test]
 fn nodes_that_end_together_all_have_tombstones_in_that_view() {
-    let mut view = View { epoch: Epoch::GENESIS.next(), ..genesis() };
-    for number in 0..GONE_MAX {
+    let mut view = View { epoch: Epoch::FIRST.next(), ..first_view() };
+    for number in 0..TOMBSTONES_MAX {
         let gone = Tombstone {
             incarnation: incarnation_of(1000 + number as u64),
             cause: Cause::Left,
-            epoch: Epoch::GENESIS,
+            epoch: Epoch::FIRST,
         };
-        assert!(view.gone.insert(id(&format!("n{number}")), gone));
+        assert!(view.tombstones.insert(id(&format!("n{number}")), gone));
     }
     // These incarnations are below all tombstones. By name, the lowest comes first or last.
     for rising in [true, false] {
@@ -110,11 +111,11 @@ fn nodes_that_end_together_all_have_tombstones_in_that_view() {
         let suspended = view.after(&Delta::Suspend(all.clone())).expect("all are well");
         let ended = suspended.after(&Delta::Evict(all.clone())).expect("all are suspended");
         for (id, incarnation) in all.iter() {
-            assert!(ended.is_gone(id, *incarnation), "{id} in {:?}", ended.gone);
+            assert!(ended.has_tombstone(id, *incarnation), "{id} in {:?}", ended.tombstones);
         }
         assert_eq!(
-            (ended.gone.len(), ended.floor),
-            (GONE_MAX, Some(incarnation_of(1000 + TOGETHER as u64 - 1)))
+            (ended.tombstones.len(), ended.low_water_mark),
+            (TOMBSTONES_MAX, Some(incarnation_of(1000 + TOGETHER as u64 - 1)))
         );
     }
 }
@@ -124,27 +125,32 @@ fn nodes_that_end_together_all_have_tombstones_in_that_view() {
 /// been dropped.
 #[test]
 fn the_newer_half_of_the_record_of_the_dead_is_kept() {
-    let mut view = Arc::new(View { epoch: Epoch::GENESIS.next(), ..genesis() });
+    let mut view = Arc::new(View { epoch: Epoch::FIRST.next(), ..first_view() });
     let scattered = |number: u64| 1 + number.wrapping_mul(0x9e37_79b9_7f4a_7c15) % 2000;
     let name = |number: u64| id(&format!("n{number}"));
     let mut forgotten = 0;
-    for number in 0..4 * GONE_MAX as u64 {
-        let floor = view.floor;
+    for number in 0..4 * TOMBSTONES_MAX as u64 {
+        let low_water_mark = view.low_water_mark;
         view = view
             .after(&Delta::Leave(subject(&format!("n{number}"), scattered(number))))
             .expect("it is well");
-        let newest = number.saturating_sub(GONE_MAX as u64 / 2 - 1)..=number;
-        assert!(newest.clone().all(|number| view.gone.contains(&name(number))), "{newest:?}");
-        let dropped = number + 1 - view.gone.len() as u64;
-        assert_eq!(dropped - forgotten, u64::from(number >= GONE_MAX as u64), "one for one");
-        assert!(dropped == forgotten || view.floor > floor, "{floor:?}, {:?}", view.floor);
+        let newest = number.saturating_sub(TOMBSTONES_MAX as u64 / 2 - 1)..=number;
+        assert!(newest.clone().all(|number| view.tombstones.contains(&name(number))), "{newest:?}");
+        let dropped = number + 1 - view.tombstones.len() as u64;
+        assert_eq!(dropped - forgotten, u64::from(number >= TOMBSTONES_MAX as u64), "one for one");
+        assert!(
+            dropped == forgotten || view.low_water_mark > low_water_mark,
+            "{low_water_mark:?}, {:?}",
+            view.low_water_mark
+        );
         forgotten = dropped;
     }
-    let lost = (0..4 * GONE_MAX as u64).filter(|&number| !view.gone.contains(&name(number)));
+    let lost =
+        (0..4 * TOMBSTONES_MAX as u64).filter(|&number| !view.tombstones.contains(&name(number)));
     assert!(
         lost.map(|number| Some(incarnation_of(scattered(number))))
-            .all(|dropped| dropped <= view.floor),
+            .all(|dropped| dropped <= view.low_water_mark),
         "{:?}",
-        view.floor
+        view.low_water_mark
     );
 }

@@ -42,8 +42,8 @@ fn after_a_failed_write_no_voucher_is_given() {
         // The voter's own voucher and another one make a majority.
         voter.quorum.handle_voucher(
             disk(1),
-            voter.chain.electorate.since,
-            voter.chain.vouch_for,
+            voter.chain.voter_config.since,
+            voter.chain.lease_length,
             now,
         );
         assert_eq!(voter.quorum.quorum_status(), QuorumStatus::Unvoted);
@@ -62,7 +62,7 @@ fn after_a_failed_write_no_query_of_a_voter_is_answered() {
         assert_eq!(answer(&mut voter, subject("y", 1)), None);
         voter.sees.doubted = vec![subject("z", 1)];
         voter.pass(1000 * MS);
-        let asks = |m: &Message| matches!(m, Message::Answer { .. } | Message::Ask { .. });
+        let asks = |m: &Message| matches!(m, Message::Answer { .. } | Message::Query { .. });
         assert_eq!(voter.said().iter().any(asks), good);
     }
 }
@@ -75,7 +75,7 @@ fn after_a_failed_write_no_end_is_certified() {
         voter.learn(Delta::Suspend(subjects("x", 1)));
         voter.write(true);
         voter.wait(MS);
-        voter.hear(1, Message::Ask { question: 1, subject: subject("x", 1) });
+        voter.hear(1, Message::Query { question: 1, subject: subject("x", 1) });
         voter.write(true);
         let certifies = |m: &Message| matches!(m, Message::Certificate { .. });
         assert_eq!(voter.said().iter().any(certifies), good);
@@ -92,8 +92,8 @@ fn after_a_failed_write_nothing_is_promised_accepted_or_proposed() {
             ballot,
             delta: Delta::Suspend(subjects("x", 1)),
         });
-        let (owner, wish) = (voter.owner(), RequestKind::Acquire { lease: lease() });
-        voter.hear(8, Message::Request { owner, number: 1, wish });
+        let (owner, kind) = (voter.owner(), RequestKind::Acquire { lease: lease() });
+        voter.hear(8, Message::Request { owner, number: 1, kind });
         voter.pass(1000 * MS);
         voter.write(true);
         let register = |m: Message| {
@@ -115,10 +115,10 @@ fn after_a_failed_write_no_joint_configuration_is_certified_and_no_node_enlists(
         let mut voter = after_a_write(good);
         voter.hear(1, Message::Enlist);
         assert_eq!(voter.said() == [Message::Enlisted { name: id("b") }], good);
-        voter.learn(Delta::Seal(voters([(4, "d"), (5, "e"), (6, "f")])));
+        voter.learn(Delta::EnterJoint(voters([(4, "d"), (5, "e"), (6, "f")])));
         voter.write(true);
         voter.pass(1200 * MS);
-        let seals = |m: &Message| matches!(m, Message::Sealed { .. });
+        let seals = |m: &Message| matches!(m, Message::JointProgress { .. });
         assert_eq!(voter.said().iter().any(seals), good);
     }
 }
@@ -128,10 +128,10 @@ fn after_a_failed_write_no_joint_configuration_is_certified_and_no_node_enlists(
 fn after_a_failed_write_an_observer_still_says_what_it_hears() {
     let mut voter = after_a_write(false);
     voter.sees.whom = Some((subject("x", 1), Opinion::Trust));
-    voter.hear(1, Message::Inquire { question: 4, subject: subject("x", 1) });
+    voter.hear(1, Message::ObserverPoll { question: 4, subject: subject("x", 1) });
     assert_eq!(
         voter.said(),
-        [Message::Testimony { question: 4, opinion: Opinion::Trust, silent_ms: 0 }]
+        [Message::ObserverReply { question: 4, opinion: Opinion::Trust, silent_ms: 0 }]
     );
 }
 
@@ -172,7 +172,7 @@ fn a_promise_leaves_only_after_a_retry_has_stored_it() {
     for good in [false, true] {
         assert!(voter.quorum.poll_write().is_none(), "only the driver starts a retry");
         assert!(voter.quorum.retry_write());
-        assert_ne!(voter.quorum.poll_write().expect("a retry").ballots, Default::default());
+        assert_ne!(voter.quorum.poll_write().expect("a retry").acceptor, Default::default());
         assert!(!promises(&mut voter));
         voter.quorum.handle_written(Now::from(voter.now), &voter.sees, good);
         assert_eq!(promises(&mut voter), good);
@@ -221,10 +221,10 @@ fn stepping_down_does_not_wait_for_the_disk() {
 fn decisions_do_not_pile_up_while_the_disk_hangs() {
     let mut voter = Bench::new("b", 2, 1);
     let mut seen = voter.chain.epoch;
-    voter.learn(Delta::SetVouch(LeaseLength::clamped(499 * MS)));
+    voter.learn(Delta::SetLeaseLength(LeaseLength::clamped(499 * MS)));
     assert!(voter.quorum.poll_write().is_some(), "and it hangs");
     for number in 0..1000 {
-        voter.learn(Delta::SetVouch(LeaseLength::clamped((500 + number) * MS)));
+        voter.learn(Delta::SetLeaseLength(LeaseLength::clamped((500 + number) * MS)));
     }
     assert!(voter.quorum.load().adopted <= 64, "{:?}", voter.quorum.load());
     // The views that are reported follow one from the other, up to the newest.

@@ -10,7 +10,7 @@ use gossip::core::DATAGRAM_MAX;
 use gossip::crypto::{Keys, Sealer};
 use gossip::member::StorageId;
 use gossip::wire::{
-    self, Count, Encoder, Head, Heartbeat, HeartbeatInterval, Item, Micros, Minor, More,
+    self, Count, Encoder, Extension, Head, Heartbeat, HeartbeatInterval, Item, Micros, Minor,
     QuorumStatus, Reject, Tag,
 };
 use gossip::{Config, Identity, Incarnation, NodeId};
@@ -111,7 +111,7 @@ impl Prober {
             interval: HeartbeatInterval::clamped(self.config.interval()),
             ack: None,
             ack_lag: u16::MAX,
-            standing: QuorumStatus::Unvoted,
+            quorum_status: QuorumStatus::Unvoted,
             epoch: None,
             returning: false,
             voucher: None,
@@ -124,7 +124,7 @@ impl Prober {
         if large {
             // Its own kind and length take some bytes.
             let len = encoder.room().saturating_sub(8) as u16;
-            encoder.push(&Item::More(More::Unknown { kind: u16::MAX, len }));
+            encoder.push(&Item::Extension(Extension::Unknown { kind: u16::MAX, len }));
         }
         let len = encoder.finish();
         let Some(keys) = &self.keys else { return Ok((None, vec![plain[..len].to_vec()])) };

@@ -255,8 +255,8 @@ impl Old {
         let why = match over.why {
             Of::Evicted { epoch } => RejoinReason::Evicted { epoch: to::today(&epoch) },
             Of::TooLow => RejoinReason::TooLow,
-            Of::BelowFloor => RejoinReason::BelowFloor,
-            Of::Rewound => RejoinReason::Rewound,
+            Of::BelowFloor => RejoinReason::BelowLowWaterMark,
+            Of::Rewound => RejoinReason::RolledBack,
             other => panic!("this release has no {other:?}"),
         };
         Some(Rejoin { highest: to::today(&over.highest), why })

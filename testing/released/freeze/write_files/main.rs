@@ -105,7 +105,7 @@ fn keys(out: &Path, gossipd: &Path) -> Result<()> {
     let (id, incarnation) = (NodeId::new("n1")?, Incarnation::new(1).context("an incarnation")?);
     let sender = Identity { id, storage: StorageId::default(), incarnation, boot: BootId([1; 16]) };
     let mut buf = [0; DATAGRAM_MAX];
-    let len = Encoder::new(&config, &mut buf, sender.life(), Tag(7), &Head::Who).finish();
+    let len = Encoder::new(&config, &mut buf, sender.instance_id(), Tag(7), &Head::Who).finish();
     for (name, text) in files {
         let keys = Keys::parse(text.as_bytes(), "released")?;
         let entries: Vec<String> = keys.entries().map(|entry| entry.to_string()).collect();
@@ -165,13 +165,13 @@ async fn states(out: &Path) -> Result<()> {
         let builder = Node::builder("released", format!("n{number}"))
             .bind(([127, 0, 0, 1], 0).into())
             .seeds(nodes.first().map(|first| first.addr().to_string()))
-            .founders(["n1", "n2", "n3"])
+            .voters(["n1", "n2", "n3"])
             .lease(3000 * MS)
             .data_dir(dir.path().join(format!("n{number}")));
-        nodes.push(builder.start_apart().await?);
+        nodes.push(builder.start_on_thread().await?);
     }
     for node in &nodes {
-        node.genesis().await?;
+        node.cluster_id().await?;
     }
     let (first, mut leases) = (&nodes[0], Vec::new());
     for (round, voters) in [["n1", "n2", "n4"], ["n1", "n2", "n3"]].into_iter().enumerate() {
@@ -182,7 +182,7 @@ async fn states(out: &Path) -> Result<()> {
         await_view(first, |view| view.gone.len() >= gone + 2).await?;
         first.change_voters(voters).await?;
         await_view(first, |view| {
-            view.electorate.voters.iter().any(|(_, name)| name.as_str() == voters[2])
+            view.voter_config.voters.iter().any(|(_, name)| name.as_str() == voters[2])
         })
         .await?;
         if round == 0 {
@@ -249,11 +249,11 @@ fn describe(file: &[u8]) -> Result<(String, Value)> {
     let (storage, incarnation) = (&rest[..16], u64::from_le_bytes(rest[16..24].try_into()?));
     let durable: Durable = wire::unpack(&rest[28..])?;
     let kind = match &durable.view {
-        None if durable.founders.is_none() => "fresh",
+        None if durable.initial_voters.is_none() => "fresh",
         None => "founder",
         Some(_) if durable.ballots.accepted.is_some() => "accepted",
         Some(_) if durable.ballots.promised.is_some() => "promised",
-        Some(view) if view.electorate.next.is_some() => "sealed",
+        Some(view) if view.voter_config.next.is_some() => "sealed",
         Some(view) if !view.suspended.is_empty() => "suspended",
         Some(view) if !view.gone.is_empty() && !view.leases.is_empty() => "full",
         Some(_) => "view",

@@ -49,7 +49,7 @@ impl Content {
             // The registration with this id notes the longest lease length.
             _ if record.voters.get(&StorageId([0; 16])).is_some() => "shortened",
             _ if record.voters.iter().any(|(_, voter)| voter.retired) => "retired",
-            (Some(view), _) if view.electorate.next.is_some() => "sealed",
+            (Some(view), _) if view.voter_config.next.is_some() => "sealed",
             (Some(view), _) if !view.leases.is_empty() => "leased",
             _ => "view",
         };
@@ -93,7 +93,7 @@ pub(crate) async fn write(out: &Path) -> Result<()> {
         node.ready().await?;
         nodes.push(node);
     }
-    await_view(&nodes[0], |view| view.electorate.voters.len() == 3).await?;
+    await_view(&nodes[0], |view| view.voter_config.voters.len() == 3).await?;
     let lease = nodes[0].acquire("job").await?;
     nodes[0].change_lease_length(900 * MS).await?;
     store.await_kind("shortened").await;
@@ -103,7 +103,7 @@ pub(crate) async fn write(out: &Path) -> Result<()> {
     drop(lease);
     store.lock().record = None;
     store.await_kind("lost").await;
-    await_view(&nodes[0], |view| view.electorate.voters.len() == 1).await?;
+    await_view(&nodes[0], |view| view.voter_config.voters.len() == 1).await?;
     nodes[0].leave().await?;
     store.await_kind("retired").await;
 

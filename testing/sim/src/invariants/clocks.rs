@@ -84,7 +84,8 @@ impl ClockBounds {
             !was_slewed_since(world, [own, voter], reported_at)
                 && (std::ptr::eq(*voter, own) || !was_set_since(voter, reported_at))
         };
-        let voters = view.electorate.voters.iter().filter_map(|(_, name)| world.host_called(name));
+        let voters =
+            view.voter_config.voters.iter().filter_map(|(_, name)| world.host_called(name));
         if !voters.clone().all(|voter| known(&voter)) {
             return None;
         }
@@ -165,8 +166,8 @@ fn was_set_since(host: &Host, reported_at: Nanos) -> bool {
     host.wall_set > 0 && host.wall_set >= reported_at
 }
 
-/// Whether slewing of one of these clocks began after `reported_at`, or so shortly before it that its host
-/// may not have noticed.
+/// Whether slewing of one of these clocks began after `reported_at`, or so shortly before it that
+/// its host may not have noticed.
 fn was_slewed_since(world: &World, hosts: [&Host; 2], reported_at: Nanos) -> bool {
     let noticed = ClockBounds::NOTICED * world.interval();
     hosts.iter().any(|host| host.slewed > 0 && host.slewed + noticed >= reported_at)

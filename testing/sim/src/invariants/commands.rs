@@ -16,7 +16,7 @@ impl Check for CommandsAreAlone {
         let Some(node) = &world.hosts[host].node else { return Ok(()) };
         for Command { host: other, cluster, lease, until } in &world.exits.commands {
             if !until.passed_on_either(world.hosts[*other].now(world.now).into())
-                && world.view(host).is_some_and(|view| view.genesis == *cluster)
+                && world.view(host).is_some_and(|view| view.cluster_id == *cluster)
                 && node.quorum().holds(lease).is_some()
             {
                 return Err(format!(

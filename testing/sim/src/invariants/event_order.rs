@@ -32,7 +32,7 @@ impl Check for SameOrder {
                 }
                 Event::View { view } => {
                     let mut all = pending.drain(..);
-                    all.try_for_each(|decision| self.record(view.genesis, host, decision))?;
+                    all.try_for_each(|decision| self.record(view.cluster_id, host, decision))?;
                 }
                 // The next incarnation continues from the disk, which may be behind what the
                 // previous one had reported.
@@ -41,15 +41,15 @@ impl Check for SameOrder {
             }
         }
         // A node reports locally derived verdicts even without a view.
-        let genesis = world.view(host).map_or(ClusterId(0), |view| view.genesis);
-        pending.into_iter().try_for_each(|decision| self.record(genesis, host, decision))
+        let cluster_id = world.view(host).map_or(ClusterId(0), |view| view.cluster_id);
+        pending.into_iter().try_for_each(|decision| self.record(cluster_id, host, decision))
     }
 }
 
 impl SameOrder {
     fn record(
         &mut self,
-        genesis: ClusterId,
+        cluster_id: ClusterId,
         host: usize,
         (id, incarnation, verdict): (&NodeId, Incarnation, Verdict),
     ) -> Result<(), String> {
@@ -59,14 +59,14 @@ impl SameOrder {
             return Ok(());
         };
         let decision = (incarnation, verdict);
-        let first = self.decided.entry((genesis, epoch, id.clone())).or_insert(decision);
+        let first = self.decided.entry((cluster_id, epoch, id.clone())).or_insert(decision);
         if *first != decision {
             return Err(format!(
                 "S1: n{host} is told {decision:?} of {id}, and another node {first:?}"
             ));
         }
-        match self.last.insert(host, (genesis, epoch, id.clone())) {
-            Some((of, before, whom)) if of == genesis && (before, &whom) >= (epoch, id) => Err(
+        match self.last.insert(host, (cluster_id, epoch, id.clone())) {
+            Some((of, before, whom)) if of == cluster_id && (before, &whom) >= (epoch, id) => Err(
                 format!("S1: n{host} is told of view {epoch} and {id} after {before} and {whom}"),
             ),
             _ => Ok(()),

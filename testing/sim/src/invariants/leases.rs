@@ -16,16 +16,16 @@ pub struct NoTwoInQuorum {
     /// The highest token granted so far for each lease, and the host that got it.
     granted: BTreeMap<LeaseName, (Epoch, usize)>,
     /// The cluster id to which the other fields belong.
-    genesis: Option<ClusterId>,
+    cluster_id: Option<ClusterId>,
 }
 
 impl Check for NoTwoInQuorum {
     fn after(&mut self, world: &World, host: usize, events: &[Event]) -> Result<(), String> {
         if let Some(view) = world.view(host)
-            && self.genesis != Some(view.genesis)
+            && self.cluster_id != Some(view.cluster_id)
         {
             // `OneViewChain` checks whether a second cluster id is allowed.
-            *self = Self { genesis: Some(view.genesis), ..Self::default() };
+            *self = Self { cluster_id: Some(view.cluster_id), ..Self::default() };
         }
         if let Some(view) = world.view(host)
             && Some(view.epoch) > self.newest
@@ -33,7 +33,7 @@ impl Check for NoTwoInQuorum {
             self.newest = Some(view.epoch);
             // A leaving node releases everything before it requests `Leave`, so only evictions
             // count here.
-            for (id, gone) in view.gone.iter().filter(|(_, gone)| gone.cause == Cause::Dead) {
+            for (id, gone) in view.tombstones.iter().filter(|(_, gone)| gone.cause == Cause::Dead) {
                 self.gone.insert(id.clone(), (gone.incarnation, gone.epoch));
             }
             for other in 0..world.hosts.len() {

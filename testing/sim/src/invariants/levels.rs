@@ -62,7 +62,7 @@ struct Reader {
     late_at: Nanos,
     /// When it was last overloaded or late, and may have had no room for probes.
     busy_at: Option<Nanos>,
-    targets: BTreeMap<usize, History>,
+    targets: BTreeMap<usize, ClusterIdItem>,
 }
 
 #[derive(Debug, Clone, Copy, Default)]
@@ -75,7 +75,7 @@ struct Moment {
 
 /// What a process has read for one host. Times are on its clock `awake`.
 #[derive(Debug, Clone, Copy, Default)]
-struct History {
+struct ClusterIdItem {
     /// The instance that it has last listed.
     instance: Option<InstanceId>,
     /// The last level, if that was at the threshold.
@@ -217,8 +217,8 @@ struct Reading<'a> {
 }
 
 impl Reading<'_> {
-    fn history(&self, before: History, instance: Option<InstanceId>) -> History {
-        let before = if before.instance == instance { before } else { History::default() };
+    fn history(&self, before: ClusterIdItem, instance: Option<InstanceId>) -> ClusterIdItem {
+        let before = if before.instance == instance { before } else { ClusterIdItem::default() };
         let (now, interval) = (self.reader.now.awake, self.world.interval());
         let high = self.level.filter(|level| level.value >= THRESHOLD);
         let low = self.level.and(if high.is_none() { Some(self.reader.now) } else { before.low });
@@ -230,8 +230,15 @@ impl Reading<'_> {
         } else {
             before.fell_at
         };
-        let mut history =
-            History { instance, high, low, replied_at, relayed_at, fell_at, ..History::default() };
+        let mut history = ClusterIdItem {
+            instance,
+            high,
+            low,
+            replied_at,
+            relayed_at,
+            fell_at,
+            ..ClusterIdItem::default()
+        };
         let Some(member) = self.member else { return history };
         history.is_listed = true;
         history.is_trusted = member.opinion == Some(Opinion::Trust);
@@ -257,10 +264,10 @@ impl Reading<'_> {
         };
         let across_partition = relayed_at.filter(|_| member.opinion == Some(Opinion::Suspect));
         let rare_answer = across_partition.max(replied_at.filter(|_| self.is_suspended()));
-        History { due: Some(due).max(rare_answer.map(|at| at + rare)), ..history }
+        ClusterIdItem { due: Some(due).max(rare_answer.map(|at| at + rare)), ..history }
     }
 
-    fn check(&self, before: History, history: History) -> Result<(), &'static str> {
+    fn check(&self, before: ClusterIdItem, history: ClusterIdItem) -> Result<(), &'static str> {
         let (now, interval) = (self.reader.now, self.world.interval());
         let Some(level) = self.level else {
             let id = &self.world.hosts[self.target].id;
@@ -268,7 +275,7 @@ impl Reading<'_> {
                 && before
                     .high
                     .zip(self.world.view(self.host))
-                    .is_some_and(|(before, view)| view.is_gone(id, before.incarnation));
+                    .is_some_and(|(before, view)| view.has_tombstone(id, before.incarnation));
             return ensure(self.member.is_none() && !is_dead, "accrues: there is no level");
         };
         ensure(level.value.is_finite() && level.value >= 0.0, "accrues: the level is invalid")?;
@@ -306,7 +313,7 @@ impl Reading<'_> {
         )
     }
 
-    fn falls(&self, before: History) -> bool {
+    fn falls(&self, before: ClusterIdItem) -> bool {
         before.high.zip(self.level).is_some_and(|(before, level)| {
             before.incarnation == level.incarnation && level.value < before.value
         })
@@ -317,14 +324,16 @@ impl Reading<'_> {
         time > 0 && time >= self.reader.read.world
     }
 
-    /// Whether nothing speaks against the member, and it is heard, is within reach or cannot be probed.
-    fn is_back(&self, before: History) -> bool {
+    /// Whether nothing speaks against the member, and it is heard, is within reach or cannot be
+    /// probed.
+    fn is_back(&self, before: ClusterIdItem) -> bool {
         let is_cleared =
             self.member.is_none_or(|it| it.takes_work() || it.record.status != Status::Running);
         let is_heard = self.answers.heartbeat > before.low.unwrap_or_default().world;
         let lately =
             self.reader.now.awake.saturating_sub(RECOVERY_INTERVALS * self.world.interval());
-        // It may have been accused again in the same batch of datagrams, which is long after a pause.
+        // It may have been accused again in the same batch of datagrams, which is long after a
+        // pause.
         let is_in_backlog =
             self.reader.late_at == self.world.now && self.is_new(self.answers.heartbeat);
         let regains_trust = (!before.is_trusted || is_in_backlog)
@@ -365,7 +374,7 @@ impl Reading<'_> {
     fn is_dead(&self) -> bool {
         let id = &self.world.hosts[self.target].id;
         let mut views = (0..self.world.hosts.len()).filter_map(|host| self.world.view(host));
-        self.level.is_some_and(|level| views.any(|view| view.is_gone(id, level.incarnation)))
+        self.level.is_some_and(|level| views.any(|view| view.has_tombstone(id, level.incarnation)))
     }
 
     fn has_recovered(&self) -> bool {

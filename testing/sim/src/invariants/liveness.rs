@@ -52,7 +52,7 @@ pub fn settled(world: &World) -> Result<(), String> {
 /// Reports a bootstrap that has not completed although all initial voters run with their original,
 /// working disks.
 fn why_not_bootstrapped(world: &World) -> Option<String> {
-    let founders = world.config.voters();
+    let initial_voters = world.config.voters();
     let is_healthy = |id: &NodeId| {
         let host = world.hosts.iter().find(|host| host.id == *id);
         host.is_some_and(|host| {
@@ -60,7 +60,7 @@ fn why_not_bootstrapped(world: &World) -> Option<String> {
         })
     };
     let begun = (0..world.hosts.len()).any(|host| world.view(host).is_some());
-    (!begun && !founders.is_empty() && founders.iter().all(is_healthy))
+    (!begun && !initial_voters.is_empty() && initial_voters.iter().all(is_healthy))
         .then(|| String::from("L3: the bootstrap never completed"))
 }
 

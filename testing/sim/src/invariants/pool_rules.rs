@@ -69,8 +69,8 @@ impl Pool {
         }
     }
 
-    /// Names a forbidden member. One that asks to stay out, as far as the pool's node knows, may enter
-    /// by the limit of half.
+    /// Names a forbidden member. One that asks to stay out, as far as the pool's node knows, may
+    /// enter by the limit of half.
     fn unfounded_member(&self, world: &World) -> Option<String> {
         let &(host, _) = self.forbidden.iter().find(|&&(host, starts)| {
             let host = &world.hosts[host];
@@ -184,7 +184,7 @@ impl PoolRules {
             voters.any(|&voter| world.network.connects(host, voter))
         };
         let view = self.hosts.iter().find_map(|&host| world.view(host));
-        view.is_none_or(|view| view.electorate.majority(reaches))
+        view.is_none_or(|view| view.voter_config.majority(reaches))
     }
 
     /// Builds a host's pools anew, as after a restart of its process.

@@ -33,7 +33,7 @@ impl Invariants {
 
     /// Whether a host has not founded or joined a cluster in the wrong store.
     fn counts(&self, world: &World, host: usize) -> bool {
-        world.view(host).is_none_or(|view| self.is_own_cluster(view.genesis))
+        world.view(host).is_none_or(|view| self.is_own_cluster(view.cluster_id))
     }
 
     /// S1 and S5. A handle becomes valid only with a grant, so two holders can only arise then.
@@ -45,7 +45,7 @@ impl Invariants {
     ) -> Result<(), String> {
         match event {
             Event::View { view }
-                if *self.views.entry((view.genesis, view.epoch)).or_insert(view.hash())
+                if *self.views.entry((view.cluster_id, view.epoch)).or_insert(view.hash())
                     != view.hash() =>
             {
                 Err(format!("two views have epoch {}", view.epoch))
@@ -69,7 +69,7 @@ impl Invariants {
     /// K4: a takeover frees all leases, so no node may be in quorum when the store accepts it, and
     /// no command may work.
     pub(crate) fn on_takeover(&mut self, world: &World, record: &Record) -> Result<(), String> {
-        self.cluster_ids.extend(record.view.as_ref().map(|view| view.genesis));
+        self.cluster_ids.extend(record.view.as_ref().map(|view| view.cluster_id));
         match (0..world.hosts.len())
             .find(|&host| is_in_quorum(world, host) && self.counts(world, host))
         {

@@ -22,7 +22,8 @@ pub struct SuspectedByMajority {
     /// When each voter last suspected each name; `Nanos::MAX` while it still does.
     suspected: BTreeMap<(StorageId, NodeId), Nanos>,
     newest: Option<Epoch>,
-    /// The last time for which each host's disk was full or slow, from and until. It delays ballots.
+    /// The last time for which each host's disk was full or slow, from and until. It delays
+    /// ballots.
     bad_disks: BTreeMap<usize, (Nanos, Nanos)>,
     /// When each host last reported that it was isolated; `Nanos::MAX` while it still is.
     isolated: BTreeMap<NodeId, Nanos>,
@@ -86,7 +87,7 @@ impl SuspectedByMajority {
             return;
         }
         let mut soonest = Nanos::MAX;
-        for voter in view.electorate.voters.keys() {
+        for voter in view.voter_config.voters.keys() {
             let from = world.hosts.iter().position(|h| h.disk == *voter);
             if from == Some(host) {
                 continue;
@@ -148,7 +149,7 @@ impl Check for SuspectedByMajority {
                 // No voter suspects itself.
                 until.max(deaf) >= recently || by.is_none_or(|by| by != host && asks(by))
             };
-            if !majority(&view.electorate.voters, did) {
+            if !majority(&view.voter_config.voters, did) {
                 return Err(format!(
                     "S3: view {} suspends {id}, whom no majority suspected",
                     view.epoch

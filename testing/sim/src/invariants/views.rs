@@ -19,7 +19,7 @@ pub struct OneViewChain {
     views: BTreeMap<(ClusterId, Epoch), Arc<View>>,
     /// The newest view seen on each host, and in which run of its node.
     seen: BTreeMap<usize, (u64, Epoch)>,
-    genesis: Option<ClusterId>,
+    cluster_id: Option<ClusterId>,
 }
 
 impl Check for OneViewChain {
@@ -33,13 +33,13 @@ impl Check for OneViewChain {
             }
             _ => {}
         }
-        if let Some(former) = self.genesis.replace(view.genesis)
-            && former != view.genesis
+        if let Some(former) = self.cluster_id.replace(view.cluster_id)
+            && former != view.cluster_id
             && world.remembers(former)
         {
-            return Err(format!("S7: n{host} has a second cluster id, {}", view.genesis));
+            return Err(format!("S7: n{host} has a second cluster id, {}", view.cluster_id));
         }
-        match self.views.get(&(view.genesis, view.epoch)) {
+        match self.views.get(&(view.cluster_id, view.epoch)) {
             Some(known) if **known != **view => {
                 return Err(format!(
                     "S1: two views of epoch {}: {known:?} and {view:?}",
@@ -50,7 +50,7 @@ impl Check for OneViewChain {
             None => {}
         }
         self.first_seen(world, view)?;
-        self.views.insert((view.genesis, view.epoch), view.clone());
+        self.views.insert((view.cluster_id, view.epoch), view.clone());
         Ok(())
     }
 }
@@ -60,22 +60,24 @@ impl OneViewChain {
     fn first_seen(&self, world: &World, view: &Arc<View>) -> Result<(), String> {
         let Some(epoch) = view.epoch.get().checked_sub(1) else { return Ok(()) };
         let before = Epoch::try_from(epoch).expect("smaller than one that was accepted");
-        let Some(before) = self.views.get(&(view.genesis, before)) else {
+        let Some(before) = self.views.get(&(view.cluster_id, before)) else {
             return Err(format!("S9: view {} appears before the one it follows", view.epoch));
         };
-        for (id, gone) in before.gone.iter() {
-            let still = view.gone.get(id).is_some_and(|now| now.incarnation >= gone.incarnation);
-            if !still && view.floor < Some(gone.incarnation) {
+        for (id, gone) in before.tombstones.iter() {
+            let still =
+                view.tombstones.get(id).is_some_and(|now| now.incarnation >= gone.incarnation);
+            if !still && view.low_water_mark < Some(gone.incarnation) {
                 return Err(format!("S2: view {} drops the tombstone of {id}", view.epoch));
             }
         }
         // A delta that restores a node ends no incarnation. In any other delta, a suspension
         // disappears only because that incarnation has ended.
-        let restores = before.gone == view.gone && before.floor == view.floor;
+        let restores =
+            before.tombstones == view.tombstones && before.low_water_mark == view.low_water_mark;
         for (id, suspension) in
             before.suspended.iter().filter(|(id, _)| !view.suspended.contains(id))
         {
-            if !restores && !view.is_gone(id, suspension.incarnation) {
+            if !restores && !view.has_tombstone(id, suspension.incarnation) {
                 return Err(format!("S2: view {} has no tombstone for {id}", view.epoch));
             }
         }
@@ -87,7 +89,7 @@ impl OneViewChain {
         }
         let has =
             |voter: &StorageId| world.disk(voter).is_some_and(|disk| holds(disk, before, view));
-        if !majority(&before.electorate.voters, has) {
+        if !majority(&before.voter_config.voters, has) {
             return Err(format!(
                 "S9: view {} is not on the disks of a majority of its voters",
                 view.epoch
@@ -101,7 +103,7 @@ impl OneViewChain {
 /// view.
 fn holds(disk: &Durable, before: &View, view: &View) -> bool {
     let stored = disk.view.as_ref();
-    let accepted = disk.ballots.accepted.as_ref().map(|(_, delta)| delta);
+    let accepted = disk.acceptor.accepted.as_ref().map(|(_, delta)| delta);
     let steps = |delta: &Delta| before.after(delta).is_ok_and(|after| *after == *view);
     stored.is_some_and(|stored| stored.epoch >= view.epoch)
         || (stored.is_some_and(|stored| stored.epoch == before.epoch)

@@ -39,7 +39,7 @@ impl Check for NoFalseSpareVoter {
         }
         lost.checked = world.now;
 
-        let voters = &view.electorate.voters;
+        let voters = &view.voter_config.voters;
         lost.since.retain(|voter, _| voters.get(voter).is_some());
         for voter in voters.keys() {
             if can_vouch(world, voter, host) {
@@ -48,7 +48,7 @@ impl Check for NoFalseSpareVoter {
                 lost.since.entry(*voter).or_insert(world.now);
             }
         }
-        let limit = LEASES_TO_NOTICE * view.vouch_for.get().as_nanos() as Nanos;
+        let limit = LEASES_TO_NOTICE * view.lease_length.get().as_nanos() as Nanos;
         let count = lost.since.values().filter(|&&since| world.now >= since + limit).count();
         if 2 * count > voters.len()
             && let Some(health) = node.voter_health()

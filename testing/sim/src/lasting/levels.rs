@@ -38,7 +38,7 @@ pub(super) fn bad_observer(
     others: &[usize],
 ) -> Result<(), Failure> {
     // A sole voter can suspend any member.
-    if run.world.view(sick).is_some_and(|view| view.electorate.voters.len() == 1) {
+    if run.world.view(sick).is_some_and(|view| view.voter_config.voters.len() == 1) {
         return Ok(());
     }
     run.begin(Fault::Net(Rule::Reject(vec![sick], others[..others.len() / 2].to_vec())))?;

@@ -2,7 +2,7 @@
 
 use std::collections::BTreeMap;
 
-use gossip::wire::{Head, Heartbeat, Item, More};
+use gossip::wire::{Extension, Head, Heartbeat, Item};
 
 use super::forge;
 use crate::world::World;
@@ -50,7 +50,7 @@ pub fn tells_an_exact_time(world: &mut World) {
     let config = world.config.clone();
     world.mutants.tamper = Some(forge(&config, |_, _, items| {
         for item in items {
-            if let Item::More(More::Time(time)) = item {
+            if let Item::Extension(Extension::Time(time)) = item {
                 time.earliest += i64::from(std::mem::take(&mut time.width));
             }
         }

@@ -142,7 +142,7 @@ pub fn stays_deaf(world: &mut World) {
     // Nor do relays help.
     let config = world.config.clone();
     world.mutants.tamper = Some(forge(&config, |_, frame, _| {
-        if let Head::Alive { life, .. } = &mut frame.head {
+        if let Head::Alive { instance_id: life, .. } = &mut frame.head {
             *life = frame.from;
         }
     }));

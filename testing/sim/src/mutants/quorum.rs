@@ -2,7 +2,7 @@
 
 use gossip::core::quorum::{Delta, Envelope, LeaseLength, Message, RequestKind};
 use gossip::lease::Epoch;
-use gossip::wire::{Frame, Head, Item, More, RegisterMessage};
+use gossip::wire::{Extension, Frame, Head, Item, RegisterMessage};
 use gossip::{NodeId, Opinion};
 
 use super::Kept;
@@ -25,7 +25,7 @@ fn forge_message(
 fn for_each_message(frame: &mut Frame, items: &mut [Item], mut change: impl FnMut(&mut Message)) {
     let Head::Quorum(envelope) = &mut frame.head else { return };
     change(&mut envelope.message);
-    if let [Item::More(More::Batch(batch))] = items {
+    if let [Item::Extension(Extension::Batch(batch))] = items {
         batch.messages.iter_mut().for_each(change);
         batch.messages.retain(|message| *message != Message::Enlist);
     }
@@ -65,7 +65,7 @@ pub fn accepts_everything(world: &mut World) {
     let mut turn = false;
     forge_message(world, move |_, message| {
         if let Message::Register { message, .. } = message
-            && let RegisterMessage::Beaten { ballot, .. } = *message
+            && let RegisterMessage::Nack { ballot, .. } = *message
         {
             // The proposer's phase is not known here, so the replies alternate: it is waiting for
             // one of the two.
@@ -110,7 +110,9 @@ pub fn hears_no_answer(world: &mut World) {
             frame.from.0 = !frame.from.0;
         }
         for_each_message(frame, items, |message| {
-            if let Message::Answer { opinion, .. } | Message::Testimony { opinion, .. } = message {
+            if let Message::Answer { opinion, .. } | Message::ObserverReply { opinion, .. } =
+                message
+            {
                 *opinion = Opinion::Suspect;
             }
         });
@@ -126,10 +128,10 @@ pub fn invents_decisions(world: &mut World) {
     });
 }
 
-/// Initial voters that never receive each other's `Founding` message.
+/// Initial voters that never receive each other's `Bootstrap` message.
 pub fn never_bootstraps(world: &mut World) {
     forge_message(world, |_, message| {
-        if matches!(message, Message::Founding { .. }) {
+        if matches!(message, Message::Bootstrap { .. }) {
             *message = Message::Enlist;
         }
     });
@@ -147,7 +149,7 @@ pub fn certifies_nothing(world: &mut World) {
 /// Requests for leases that never arrive.
 pub fn asks_for_nothing(world: &mut World) {
     forge_message(world, |_, message| {
-        if matches!(message, Message::Request { wish: RequestKind::Acquire { .. }, .. }) {
+        if matches!(message, Message::Request { kind: RequestKind::Acquire { .. }, .. }) {
             *message = Message::Enlist;
         }
     });
@@ -157,7 +159,7 @@ pub fn asks_for_nothing(world: &mut World) {
 fn tells_decisions(message: &Message) -> bool {
     matches!(
         message,
-        Message::Decided { epoch, .. } | Message::Snapshot { epoch, .. } if *epoch > Epoch::GENESIS
+        Message::Decided { epoch, .. } | Message::Snapshot { epoch, .. } if *epoch > Epoch::FIRST
     )
 }
 
@@ -222,7 +224,7 @@ pub fn gives_back_for_another(world: &mut World) {
     let mut granted: Option<RequestKind> = None;
     forge_around(world, 4, move |from, meant, frame, items| match (&mut frame.head, &granted) {
         (Head::Quorum(envelope), None) => match &envelope.message {
-            Message::Request { wish: RequestKind::Acquire { .. }, .. } if from == 4 => {
+            Message::Request { kind: RequestKind::Acquire { .. }, .. } if from == 4 => {
                 asked = Some(envelope.clone());
             }
             Message::Decided { epoch: token, delta: Delta::Acquire { lease, .. }, .. } if meant => {
@@ -236,8 +238,8 @@ pub fn gives_back_for_another(world: &mut World) {
         // Only every fourth heartbeat is replaced, so that n4 does not seem silent.
         (Head::Heartbeat(beat), Some(release)) if from == 4 && beat.seq.get().is_multiple_of(4) => {
             let Some(mut envelope) = asked.clone() else { return };
-            if let Message::Request { wish, .. } = &mut envelope.message {
-                *wish = release.clone();
+            if let Message::Request { kind, .. } = &mut envelope.message {
+                *kind = release.clone();
             }
             frame.head = Head::Quorum(envelope);
             items.clear();

@@ -122,7 +122,10 @@ impl Pods {
         let node = self.world.hosts[host].node.as_ref().filter(|node| !node.is_stopped())?;
         let holds = node.quorum().holds(&self.lease).is_some();
         if holds
-            && node.quorum().view().is_some_and(|view| self.invariants.is_own_cluster(view.genesis))
+            && node
+                .quorum()
+                .view()
+                .is_some_and(|view| self.invariants.is_own_cluster(view.cluster_id))
         {
             self.invariants.note_command(host, node.quorum().lease_until());
         }
@@ -165,11 +168,12 @@ impl Pods {
     /// The running hosts that are voters in the store's view. Empty in a joint configuration.
     pub fn voters(&self) -> Vec<usize> {
         let view = self.store.content.record().and_then(|record| record.view);
-        let Some(view) = view.filter(|view| view.electorate.next.is_none()) else {
+        let Some(view) = view.filter(|view| view.voter_config.next.is_none()) else {
             return Vec::new();
         };
         let votes = |host: &usize| {
-            self.world.hosts[*host].is_up() && view.electorate.votes(&self.world.hosts[*host].disk)
+            self.world.hosts[*host].is_up()
+                && view.voter_config.votes(&self.world.hosts[*host].disk)
         };
         (0..self.world.hosts.len()).filter(votes).collect()
     }
@@ -322,7 +326,7 @@ impl Pods {
             return self.store.content.apply(request);
         }
         let reply = self.wrong_store.apply(request);
-        let cluster_id = |content: &Content| Some(content.record()?.view?.genesis);
+        let cluster_id = |content: &Content| Some(content.record()?.view?.cluster_id);
         if cluster_id(&self.wrong_store).is_some_and(|id| self.invariants.is_own_cluster(id)) {
             self.note(Err("the cluster id is in the wrong store".to_owned()));
         }

@@ -1,6 +1,6 @@
 //! A long partition of a cluster, and the merge after it heals.
 
-use gossip::core::quorum::GONE_MAX;
+use gossip::core::quorum::TOMBSTONES_MAX;
 
 use super::acquainted::{INTERVAL, acquainted};
 use super::watch::{INTRODUCTION, Watch, run};
@@ -56,7 +56,7 @@ impl Partition {
         run(&mut world, APART, "apart", watch);
         change(&mut world, nodes, cut_off);
         run(&mut world, APART, "apart, each with changes", watch);
-        let dead = world.view(0).map_or(0, |view| view.gone.len());
+        let dead = world.view(0).map_or(0, |view| view.tombstones.len());
         world.network.rules.clear();
         let healed = world.now;
         let mut asking = Asking::default();
@@ -73,8 +73,8 @@ impl Partition {
 
     /// Checks the bounds that must hold at every cluster size.
     pub fn check(&self) -> Result<(), String> {
-        // A view holds at most `GONE_MAX` tombstones.
-        let kept = self.one_again <= 20 * SECOND && self.dead >= self.cut_off.min(GONE_MAX);
+        // A view holds at most `TOMBSTONES_MAX` tombstones.
+        let kept = self.one_again <= 20 * SECOND && self.dead >= self.cut_off.min(TOMBSTONES_MAX);
         kept.then_some(())
             .ok_or_else(|| format!("parts took more than 20 s, or not all of one died: {self:?}"))
     }

@@ -23,8 +23,8 @@ pub enum Voters {
 }
 
 pub fn cluster(config: ConfigBuilder, nodes: usize, voters: Voters, seed: u64) -> World {
-    let founders = (0..if voters == Voters::None { 0 } else { 3 }).map(|n| format!("n{n}"));
-    let mut world = World::new(config.voters(founders).build().expect("valid"), nodes, seed);
+    let initial_voters = (0..if voters == Voters::None { 0 } else { 3 }).map(|n| format!("n{n}"));
+    let mut world = World::new(config.voters(initial_voters).build().expect("valid"), nodes, seed);
     (world.driver.refreshes_seeds, world.observers.records_heartbeats) = (true, false);
     if voters != Voters::None {
         world.give_disks();

@@ -125,7 +125,7 @@ impl Setting {
                 };
                 mistakes += events.iter().filter(own).count();
             }
-            dead += world.view(0).map_or(0, |view| view.gone.len());
+            dead += world.view(0).map_or(0, |view| view.tombstones.len());
         }
         (mistakes as f64 / minutes.max(1) as f64, dead)
     }

@@ -59,7 +59,7 @@ impl VerdictTimes {
 fn time_to_verdict((mut world, victim): (World, usize)) -> Nanos {
     let crashed = world.now;
     world.crash(victim);
-    while world.view(0).is_some_and(|view| view.gone.is_empty()) {
+    while world.view(0).is_some_and(|view| view.tombstones.is_empty()) {
         world.step(crashed + 5 * SECOND).expect("a verdict");
     }
     world.now - crashed

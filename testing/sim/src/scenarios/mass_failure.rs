@@ -5,7 +5,7 @@ use std::fmt;
 use std::time::Duration;
 
 use gossip::NodeId;
-use gossip::core::quorum::GONE_MAX;
+use gossip::core::quorum::TOMBSTONES_MAX;
 
 use crate::host::Host;
 use crate::rng::Rng;
@@ -34,7 +34,7 @@ pub fn evicted_within(
         let view = world.view(observer).expect("a history");
         let after = world.now - began;
         let runs = |id: &&NodeId| world.host_called(id).is_some_and(Host::is_up);
-        if let Some(id) = view.gone.keys().chain(view.suspended.keys()).find(runs) {
+        if let Some(id) = view.tombstones.keys().chain(view.suspended.keys()).find(runs) {
             return Err(format!(
                 "{id} is alive, and suspended or dead for others after {after} ns: {}",
                 grounds(&world, id)
@@ -42,7 +42,8 @@ pub fn evicted_within(
         }
         // The table of tombstones may have room for only some of them. All that had a tombstone are
         // no longer members.
-        let full = view.gone.len() >= killed.len().min(GONE_MAX) && view.suspended.is_empty();
+        let full =
+            view.tombstones.len() >= killed.len().min(TOMBSTONES_MAX) && view.suspended.is_empty();
         let members =
             || world.hosts[observer].node.as_ref().map_or(0, |node| node.members().count());
         if full && members() < world.hosts.len() - killed.len() {
@@ -51,7 +52,7 @@ pub fn evicted_within(
         if after > longest {
             return Err(format!(
                 "{} of {} are on record after {after} ns",
-                view.gone.len(),
+                view.tombstones.len(),
                 killed.len()
             ));
         }

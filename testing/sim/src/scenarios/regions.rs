@@ -56,7 +56,7 @@ pub fn failover_ms(seed: u64, region: usize) -> u64 {
     acquire(&mut world, waiter);
     assert!(holds(&world, holder), "seed {seed}");
     assert!(
-        world.view(0).expect("a view").gone.is_empty(),
+        world.view(0).expect("a view").tombstones.is_empty(),
         "seed {seed}: distance alone evicts no node"
     );
 
@@ -67,7 +67,7 @@ pub fn failover_ms(seed: u64, region: usize) -> u64 {
     }
     let view = world.view(waiter).expect("a view");
     assert!(
-        view.gone.keys().all(|id| !world.host_called(id).expect("a host").is_up()),
+        view.tombstones.keys().all(|id| !world.host_called(id).expect("a host").is_up()),
         "seed {seed}"
     );
     (world.now - lost_at) / MS

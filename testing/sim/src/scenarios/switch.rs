@@ -103,7 +103,7 @@ pub fn crash_together(nodes: usize, count: usize, seed: u64) -> SwitchFailure {
                 known[host] |= 1 << number;
                 ignorant -= usize::from(before != all && known[host] == all);
             }
-            if host == 0 && world.view(0).is_some_and(|view| view.gone.len() == count) {
+            if host == 0 && world.view(0).is_some_and(|view| view.tombstones.len() == count) {
                 decided.get_or_insert(world.now - killed);
             }
             if ignorant == 0 {

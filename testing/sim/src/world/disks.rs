@@ -2,7 +2,7 @@
 
 use std::collections::BTreeMap;
 
-use gossip::core::quorum::{Cause, Durable, GONE_MAX, LeaseLength, Tombstone, Voters};
+use gossip::core::quorum::{Cause, Durable, LeaseLength, TOMBSTONES_MAX, Tombstone, Voters};
 use gossip::lease::{ClusterId, Epoch};
 use gossip::member::StorageId;
 use gossip::voters::View;
@@ -175,19 +175,21 @@ impl World {
         for host in &self.hosts[..voters] {
             assert!(first.insert(host.disk, host.id.clone()));
         }
-        let vouch_for = LeaseLength::clamped(10 * self.config.interval());
-        let mut view = View::genesis(ClusterId(7), first, vouch_for);
-        for number in 0..GONE_MAX - record.room {
+        let lease_length = LeaseLength::clamped(10 * self.config.interval());
+        let mut view = View::first(ClusterId(7), first, lease_length);
+        for number in 0..TOMBSTONES_MAX - record.room {
             let name = NodeId::new(format!("gone{number}")).expect("a name");
             let incarnation = Incarnation::new(record.lowest + number as u64).expect("in range");
-            assert!(view.gone.insert(
-                name,
-                Tombstone { incarnation, cause: Cause::Dead, epoch: Epoch::GENESIS }
-            ));
+            assert!(
+                view.tombstones.insert(
+                    name,
+                    Tombstone { incarnation, cause: Cause::Dead, epoch: Epoch::FIRST }
+                )
+            );
         }
         for host in &mut self.hosts {
             host.durable.view = Some(view.clone().into());
-            host.durable.vouch_for_max = Some(vouch_for);
+            host.durable.lease_length_max = Some(lease_length);
         }
     }
 }

@@ -123,7 +123,7 @@ impl World {
                 Event::SeedsSilent { .. } if self.driver.refreshes_seeds => {
                     self.refresh_seeds(index);
                 }
-                Event::Refused { reason: Refusal::Rewound { .. }, .. } => {
+                Event::Refused { reason: Refusal::RolledBack { .. }, .. } => {
                     self.disks.rollbacks_reported += 1;
                 }
                 _ => {}

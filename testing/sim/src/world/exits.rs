@@ -2,7 +2,7 @@
 
 use gossip::Identity;
 use gossip::crypto::Sealer;
-use gossip::wire::{ExitNotice, Frame, Head, Item, Minor, More, Tag};
+use gossip::wire::{ExitNotice, Extension, Frame, Head, Item, Minor, Tag};
 
 use super::World;
 use crate::exits::Command;
@@ -21,7 +21,7 @@ impl World {
                 .leases()
                 .map(|(lease, _)| lease)
                 .filter(|lease| quorum.holds(lease).is_some());
-            let (cluster, until) = (view.genesis, quorum.lease_until());
+            let (cluster, until) = (view.cluster_id, quorum.lease_until());
             self.exits.commands.extend(held.map(|lease| Command {
                 host,
                 cluster,
@@ -63,8 +63,11 @@ impl World {
             reads: Minor::OURS,
             head: Head::Delta,
         };
-        let bytes =
-            encoded(&self.config, &frame, &[Item::More(More::Exit(Box::new(notice.clone())))]);
+        let bytes = encoded(
+            &self.config,
+            &frame,
+            &[Item::Extension(Extension::Exit(Box::new(notice.clone())))],
+        );
         let sealer =
             self.encryption.keys.clone().map(|keys| Sealer::new(&self.config, keys, &sender));
         let own = std::mem::replace(&mut self.hosts[host].sealer, sealer);

@@ -23,13 +23,14 @@ impl World {
 
     /// Whether any host, running or not, still has this cluster id in memory or on disk. If none
     /// has, the voters may bootstrap a new cluster (I1).
-    pub fn remembers(&self, genesis: ClusterId) -> bool {
+    pub fn remembers(&self, cluster_id: ClusterId) -> bool {
         let on_disk = |disk: &Durable| {
-            let list = disk.founders.as_ref().map(|founders| founders.id());
-            disk.view.as_ref().map(|view| view.genesis) == Some(genesis) || list == Some(genesis)
+            let list = disk.initial_voters.as_ref().map(|initial_voters| initial_voters.id());
+            disk.view.as_ref().map(|view| view.cluster_id) == Some(cluster_id)
+                || list == Some(cluster_id)
         };
         (0..self.hosts.len()).any(|host| {
-            let shown = self.view(host).is_some_and(|view| view.genesis == genesis);
+            let shown = self.view(host).is_some_and(|view| view.cluster_id == cluster_id);
             let host = &self.hosts[host];
             shown || on_disk(&host.durable) || host.writing.as_ref().is_some_and(on_disk)
         })
@@ -58,7 +59,7 @@ impl World {
                 .is_some_and(|host| well(host) && !newest.is_some_and(|view| host.is_behind(view)))
         };
         newest.is_some_and(|view| {
-            let VoterConfig { voters, next, .. } = &view.electorate;
+            let VoterConfig { voters, next, .. } = &view.voter_config;
             majority(voters, up) && next.as_ref().is_none_or(|next| majority(next, up))
         })
     }

@@ -144,7 +144,7 @@ impl Holders {
     fn initial_voters() -> InitialVoters {
         let mut voters = Voters::default();
         assert!(voters.insert(voter(), name("v")));
-        InitialVoters { voters, vouch_for: LeaseLength::clamped(LeaseLength::MIN) }
+        InitialVoters { voters, lease_length: LeaseLength::clamped(LeaseLength::MIN) }
     }
 
     fn act(state: &mut State, host: u8, act: impl FnOnce(&mut Quorum<Paxos>, Now)) {
@@ -152,8 +152,8 @@ impl Holders {
         let mut quorum = (*it.quorum).clone();
         act(&mut quorum, it.now);
         while let Some(output) = quorum.poll_output() {
-            if let Output::Send { message: Message::Request { number, wish, .. }, .. } = output {
-                let token = match wish {
+            if let Output::Send { message: Message::Request { number, kind, .. }, .. } = output {
+                let token = match kind {
                     RequestKind::Release { token, .. } => Some(token),
                     _ => None,
                 };
@@ -200,8 +200,8 @@ impl Model for Holders {
         let now = Now::from(Duration::from_secs(3600));
         let hosts = (0..HOLDERS).map(|host| {
             let settings = Settings {
-                founders: Vec::new(),
-                vouch_for: LeaseLength::clamped(LeaseLength::MIN),
+                initial_voters: Vec::new(),
+                lease_length: LeaseLength::clamped(LeaseLength::MIN),
                 rho: 0.0,
                 margin: Duration::from_micros(1),
                 interval: Duration::ZERO,
@@ -219,7 +219,7 @@ impl Model for Holders {
         vec![State {
             hosts: hosts.collect(),
             requests: BTreeSet::new(),
-            gate: FencingGate::new(view.genesis.0, LEASE).unwrap(),
+            gate: FencingGate::new(view.cluster_id.0, LEASE).unwrap(),
             used: None,
             overtaken: false,
             chain: vec![(view.clone(), View::hash(&view), None)],
@@ -273,7 +273,7 @@ impl Model for Holders {
             Action::Vouch(host) => {
                 let length = LeaseLength::clamped(LeaseLength::MIN);
                 Self::act(s, host, |quorum, now| {
-                    quorum.handle_voucher(voter(), Epoch::GENESIS, length, Moment::from(now));
+                    quorum.handle_voucher(voter(), Epoch::FIRST, length, Moment::from(now));
                 });
             }
             Action::Decide(host, request, token) => {
@@ -302,7 +302,7 @@ impl Model for Holders {
                     before: s.chain[at - 1].1,
                     delta: delta?,
                 };
-                let envelope = Envelope { genesis: view.genesis, from: voter(), message };
+                let envelope = Envelope { cluster_id: view.cluster_id, from: voter(), message };
                 Self::act(s, host, |quorum, now| {
                     quorum.handle_message(now, &NOTHING, Recipient::Voter(voter()), &envelope);
                 });
@@ -313,8 +313,8 @@ impl Model for Holders {
             }
             Action::Use(host) => {
                 let token = s.hosts[usize::from(host)].pending.take()?;
-                let genesis = s.tip().genesis.0;
-                let admitted = s.gate.admit(genesis, LEASE, Token::from(token.get())).is_ok();
+                let cluster_id = s.tip().cluster_id.0;
+                let admitted = s.gate.admit(cluster_id, LEASE, Token::from(token.get())).is_ok();
                 if admitted || self.mutant == Some(Mutant::NoGate) {
                     s.overtaken |= s.used > Some(token);
                     s.used = s.used.max(Some(token));

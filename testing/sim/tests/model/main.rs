@@ -20,8 +20,8 @@
 #![allow(missing_docs, reason = "tests")]
 #![allow(clippy::unwrap_used, reason = "a model that cannot be set up has to stop")]
 
+mod bootstrap;
 mod explore;
-mod genesis;
 mod holder;
 mod lease;
 mod opinion;

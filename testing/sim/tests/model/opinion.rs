@@ -107,11 +107,11 @@ impl Opinions {
         for n in 0..VOTERS {
             assert!(voters.insert(disk(n), name(&format!("v{n}"))));
         }
-        let vouch_for = LeaseLength::clamped(LeaseLength::MIN);
-        let founders = InitialVoters { voters, vouch_for };
+        let lease_length = LeaseLength::clamped(LeaseLength::MIN);
+        let initial_voters = InitialVoters { voters, lease_length };
         let settings = Settings {
-            founders: Vec::new(),
-            vouch_for,
+            initial_voters: Vec::new(),
+            lease_length,
             rho: 0.0,
             margin: Duration::ZERO,
             interval: TICK,
@@ -127,8 +127,8 @@ impl Opinions {
             boot: Minor::announce([host; 11]),
         };
         let found = Durable {
-            view: Some(Arc::new(founders.view())),
-            founders: Some(founders),
+            view: Some(Arc::new(initial_voters.view())),
+            initial_voters: Some(initial_voters),
             ..Durable::default()
         };
         Quorum::new(
@@ -148,7 +148,7 @@ impl Opinions {
         act(&mut quorum, Now::from(START + state.ticks * TICK), &thinks(opinion));
         while let Some(output) = quorum.poll_output() {
             match output {
-                Output::Send { message: Message::Ask { question, .. }, .. } => {
+                Output::Send { message: Message::Query { question, .. }, .. } => {
                     state.asked.insert(question);
                 }
                 Output::Send { message: Message::Answer { question, opinion, .. }, .. } => {
@@ -167,8 +167,8 @@ impl Opinions {
     }
 
     fn tell(state: &mut State, host: u8, opinion: Option<Opinion>, from: u8, message: Message) {
-        let genesis = state.hosts[0].view().unwrap().genesis;
-        let envelope = Envelope { genesis, from: disk(from), message };
+        let cluster_id = state.hosts[0].view().unwrap().cluster_id;
+        let envelope = Envelope { cluster_id, from: disk(from), message };
         let sender = Recipient::Sender(SocketAddr::from(([127, 0, 0, 1], 1)), Tag::default());
         Self::act(state, host, opinion, |quorum, now, thinks| {
             quorum.handle_message(now, thinks, sender, &envelope);
@@ -230,7 +230,7 @@ impl Model for Opinions {
                 if opinion == Opinion::Suspect {
                     s.since[usize::from(host)] = Some(0);
                 }
-                Self::tell(s, host, Some(opinion), 0, Message::Ask { question, subject });
+                Self::tell(s, host, Some(opinion), 0, Message::Query { question, subject });
             }
             Action::Answer(from, mut question, opinion) => {
                 if self.remembers {

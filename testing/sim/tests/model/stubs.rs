@@ -60,7 +60,7 @@ impl Register for LastProposal {
     fn propose(&mut self, _: &mut RegisterContext<'_>, delta: Delta) -> Option<Delta> {
         // The models may abort a joint configuration at any moment, so they need no proposal for
         // that.
-        if delta != Delta::Unseal {
+        if delta != Delta::AbortJoint {
             self.0 = Some(delta);
         }
         None

@@ -46,7 +46,7 @@ fn moves(
     for steps in 1..=300 {
         world.run_for(step);
         if found(&world) {
-            let dead = world.view(0).map_or(0, |view| view.gone.len());
+            let dead = world.view(0).map_or(0, |view| view.tombstones.len());
             let most_stayed = moved.range(..3).count() < 2;
             return match dead {
                 dead if dead > 0 && most_stayed => Err(format!("{dead} were declared dead")),

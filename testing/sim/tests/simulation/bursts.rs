@@ -24,7 +24,7 @@ fn no_node_is_dead_because_links_lose_in_long_bursts() {
         while run.world.now < 70 * SECOND {
             run.step().unwrap_or_else(|failure| panic!("seed {seed}: {}", failure.what));
         }
-        let gone = crate::support::newest_view(&run.world).gone.len();
+        let gone = crate::support::newest_view(&run.world).tombstones.len();
         if gone > 0 {
             println!("seed {seed}: {gone} dead");
         }

@@ -6,7 +6,7 @@
 use std::sync::Arc;
 
 use gossip::core::quorum::{Delta, Durable, Grant, Table};
-use gossip::core::register::Ballots;
+use gossip::core::register::Acceptor;
 use gossip::lease::{Epoch, LeaseName, LeaseState};
 use gossip::voters::View;
 use gossip::{Event, Incarnation, NodeId};
@@ -40,15 +40,15 @@ fn with_disks_changed(change: Change<'_>) -> Result<(), String> {
     }
     let newest = newest_view(&run.world);
     assert!(
-        newest.is_gone(&name("n4"), second_incarnation()) && newest.leases.len() == 1,
+        newest.has_tombstone(&name("n4"), second_incarnation()) && newest.leases.len() == 1,
         "{newest:?}"
     );
     let changed = Arc::new(change(&newest));
     for host in 0..4 {
         run.world.crash(host);
         let disk = &mut run.world.hosts[host].durable;
-        let (view, ballots) = (Some(changed.clone()), Ballots::default());
-        *disk = Durable { view, ballots, ..std::mem::take(disk) };
+        let (view, ballots) = (Some(changed.clone()), Acceptor::default());
+        *disk = Durable { view, acceptor: ballots, ..std::mem::take(disk) };
         run.world.faults.hosts_without_power += 1;
         run.world.schedule(run.world.now + 20 * interval, Next::Restart(host));
     }
@@ -92,8 +92,8 @@ fn a_view_that_does_not_follow_from_the_one_before_is_caught() {
             View::clone(&view.after(&Delta::Release { lease, owner, token }).expect("it holds it"))
         }),
         ("forgets a death for a floor", &|view| View {
-            gone: Table::default(),
-            floor: Some(second_incarnation()),
+            tombstones: Table::default(),
+            low_water_mark: Some(second_incarnation()),
             ..next(view)
         }),
     ];
@@ -101,17 +101,17 @@ fn a_view_that_does_not_follow_from_the_one_before_is_caught() {
         assert_eq!(with_disks_changed(change), Ok(()), "{what}");
     }
     let broken: [(&str, &str, Change<'_>); 6] = [
-        ("S2", "forgets a death", &|view| View { gone: Table::default(), ..next(view) }),
+        ("S2", "forgets a death", &|view| View { tombstones: Table::default(), ..next(view) }),
         ("S2", "forgets one above the floor", &|view| View {
-            gone: Table::default(),
-            floor: Some(Incarnation::FIRST),
+            tombstones: Table::default(),
+            low_water_mark: Some(Incarnation::FIRST),
             ..next(view)
         }),
         ("S2", "puts it down for the previous incarnation", &|view| {
             let mut next = next(view);
-            let mut gone = *next.gone.get(&name("n4")).expect("it is dead");
+            let mut gone = *next.tombstones.get(&name("n4")).expect("it is dead");
             gone.incarnation = Incarnation::FIRST;
-            assert!(next.gone.insert(name("n4"), gone));
+            assert!(next.tombstones.insert(name("n4"), gone));
             next
         }),
         ("S5", "grants what is held", &|view| granting(view, &held(view), view.epoch.next())),

@@ -5,7 +5,7 @@ use std::collections::BTreeSet;
 use std::time::Duration;
 
 use gossip::error::CommandError;
-use gossip::wire::{Item, More};
+use gossip::wire::{Extension, Item};
 use gossip::{Event, NodeId, Opinion};
 use gossip_sim::fault::{Fault, Scenario};
 use gossip_sim::invariants::pools::{pool, pools_are_exact};
@@ -189,7 +189,11 @@ fn members_that_crashed_without_a_majority_get_their_verdicts_later() {
     }
     world.run_for(Duration::from_secs(30));
     let view = world.view(0).expect("founded");
-    assert!(pods.iter().all(|&host| view.gone.contains(&world.hosts[host].id)), "{:?}", view.gone);
+    assert!(
+        pods.iter().all(|&host| view.tombstones.contains(&world.hosts[host].id)),
+        "{:?}",
+        view.tombstones
+    );
     assert!(
         (3..20).all(|host| world.hosts[host].starts == 1),
         "no running member was declared dead"
@@ -369,7 +373,7 @@ fn nodes_whose_pools_stay_wrong_are_caught() {
     let keeps_findings_to_itself = |world: &mut World| {
         let drop_reports = |_, _: &mut _, items: &mut Vec<Item>| {
             items.retain(|item| {
-                !matches!(item, Item::Opinions(_) | Item::More(More::Reachability(_)))
+                !matches!(item, Item::Opinions(_) | Item::Extension(Extension::Reachability(_)))
             });
         };
         world.mutants.tamper = Some(forge(&world.config.clone(), drop_reports));

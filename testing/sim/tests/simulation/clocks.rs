@@ -251,6 +251,6 @@ fn a_minute_in_which_all_are_stopped_causes_no_clock_event_and_no_verdict() {
         let said = said(&scenario);
         assert!(said.iter().all(|(at, ..)| *at < 200), "{said:?}");
         let world = run(&scenario, false, &|_| {}).unwrap_or_else(|it| panic!("{}", it.what));
-        assert!(world.view(0).is_some_and(|view| view.gone.is_empty()));
+        assert!(world.view(0).is_some_and(|view| view.tombstones.is_empty()));
     }
 }

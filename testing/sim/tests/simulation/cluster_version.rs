@@ -25,7 +25,7 @@ fn is_raised(world: &World) -> bool {
 }
 
 #[test]
-fn the_level_is_raised_once_nobody_was_away_for_long_enough() {
+fn the_version_is_raised_once_nobody_was_away_for_long_enough() {
     let mut world = cluster(config(100).raise_after(Duration::from_secs(20)));
     world.run_for(Duration::from_secs(15));
     assert!(!is_raised(&world));

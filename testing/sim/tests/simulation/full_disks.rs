@@ -3,7 +3,7 @@
 use gossip::Event;
 use gossip::core::Node;
 use gossip::lease::LeaseName;
-use gossip::voters::VoterCondition::{self, DiskFailed, Silent, Well};
+use gossip::voters::VoterCondition::{self, DiskFailed, Healthy, Silent};
 use gossip_sim::invariants::{Check as _, Checks};
 use gossip_sim::network::Rule;
 use gossip_sim::world::{Step, World, config};
@@ -86,7 +86,7 @@ fn voters_decide_within_two_seconds_of_the_end_of_a_storage_error() {
             cluster.set_full_disks(0);
             cluster.run(2 * SECOND);
             assert!(cluster.holds(voters), "{case}");
-            assert_eq!(cluster.conditions(voters), vec![Well; voters], "{case}");
+            assert_eq!(cluster.conditions(voters), vec![Healthy; voters], "{case}");
             assert!((1..=full).contains(&cluster.failures_reported), "{case}");
         }
     }
@@ -127,12 +127,12 @@ fn voters_whose_writes_fail_are_named_with_and_without_a_majority() {
         cluster.request(3);
         cluster.run(4 * SECOND);
         for host in 0..4 {
-            assert_eq!(cluster.conditions(host), [DiskFailed, DiskFailed, Well], "n{host}");
+            assert_eq!(cluster.conditions(host), [DiskFailed, DiskFailed, Healthy], "n{host}");
         }
         cluster.set_full_disks(1);
         cluster.run(SECOND);
         for host in 0..4 {
-            assert_eq!(cluster.conditions(host), [DiskFailed, Well, Well], "n{host}");
+            assert_eq!(cluster.conditions(host), [DiskFailed, Healthy, Healthy], "n{host}");
         }
     }
 }
@@ -148,9 +148,9 @@ fn a_node_that_starts_among_failed_voters_never_calls_them_well() {
     cluster.world.drain(2);
     for _ in 0..60 {
         cluster.run(50 * MS);
-        assert!(!cluster.conditions(2)[..2].contains(&Well));
+        assert!(!cluster.conditions(2)[..2].contains(&Healthy));
     }
-    assert_eq!(cluster.conditions(2), [DiskFailed, DiskFailed, Well]);
+    assert_eq!(cluster.conditions(2), [DiskFailed, DiskFailed, Healthy]);
 }
 
 #[test]
@@ -198,7 +198,7 @@ fn retries_that_fail_slowly_hold_back_no_view() {
     cluster.run(8 * SECOND);
     assert_eq!(cluster.conditions(0)[0], DiskFailed);
     cluster.run(8 * SECOND);
-    assert_eq!(cluster.conditions(0), [Well; 3]);
+    assert_eq!(cluster.conditions(0), [Healthy; 3]);
     assert_eq!(cluster.world.hosts[0].durable.view.as_ref(), cluster.world.view(0));
 }
 
@@ -210,11 +210,15 @@ fn slow_voters_are_well_while_they_decide() {
         cluster.request(3);
         // Beyond a full mesh it has no vouchers yet, which counts against no voter. But a voter
         // that has just become its neighbour is silent until its first heartbeats.
-        assert!(cluster.conditions(3).contains(&Well));
+        assert!(cluster.conditions(3).contains(&Healthy));
         cluster.run(2 * cluster.world.interval());
         for step in 0..500 {
             for host in 0..4 {
-                assert_eq!(cluster.conditions(host), [Well; 3], "n{host} of {hosts}, step {step}");
+                assert_eq!(
+                    cluster.conditions(host),
+                    [Healthy; 3],
+                    "n{host} of {hosts}, step {step}"
+                );
             }
             cluster.run(50 * MS);
         }

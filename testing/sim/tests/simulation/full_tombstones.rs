@@ -1,7 +1,7 @@
 //! A full table of tombstones, which every cluster has permanently once it has lost enough names.
 //! Each new tombstone drops an earlier one, and the low-water mark rises past healthy incarnations.
 
-use gossip::core::quorum::GONE_MAX;
+use gossip::core::quorum::TOMBSTONES_MAX;
 use gossip::lease::Epoch;
 
 use gossip_sim::MS;
@@ -24,7 +24,11 @@ fn incarnations_after(scenario: &Scenario) -> Vec<u64> {
     let world = run(scenario, false, &|_| {})
         .unwrap_or_else(|failure| panic!("seed {}: {}", scenario.seed, failure.what));
     let newest = crate::support::newest_view(&world);
-    assert!(newest.floor.is_some() && newest.gone.len() == GONE_MAX, "{:?}", newest.floor);
+    assert!(
+        newest.low_water_mark.is_some() && newest.tombstones.len() == TOMBSTONES_MAX,
+        "{:?}",
+        newest.low_water_mark
+    );
     world.hosts.iter().map(|host| host.stored).collect()
 }
 
@@ -50,7 +54,7 @@ fn a_node_that_is_evicted_together_with_others_does_not_go_on_as_before() {
 /// L2: a node that has just started knows few names, which must not make its neighbours stop.
 #[test]
 #[ignore = "slow: .ci/slow runs it"]
-fn a_restart_does_not_end_neighbours_that_the_floor_has_passed() {
+fn a_restart_does_not_end_neighbours_that_the_low_water_mark_has_passed() {
     let (hosts, restarted) = (200, 10);
     let mut scenario = calm(1, hosts).with(50, 51, Fault::Kill(20));
     scenario = scenario.with(100, 110, Fault::Crash { host: restarted, disk: true });
@@ -80,16 +84,14 @@ fn a_lease_is_kept_while_many_leave() {
             run.step().unwrap_or_else(|failure| panic!("seed {seed}: {}", failure.what));
         }
         let newest = crate::support::newest_view(&run.world);
-        let gone =
-            leaving.clone().filter(|&host| newest.gone.contains(&run.world.hosts[host].id)).count();
+        let gone = leaving
+            .clone()
+            .filter(|&host| newest.tombstones.contains(&run.world.hosts[host].id))
+            .count();
         let (_, grant) = newest.leases.iter().next().expect("it is still held");
         println!("seed {seed}: view {}, token {}, {gone} on record", newest.epoch, grant.token);
         assert!(newest.epoch.get() > 60, "seed {seed}: {}", newest.epoch);
-        assert_eq!(
-            grant.token,
-            Epoch::GENESIS.next(),
-            "seed {seed}: it was lost, and granted again"
-        );
+        assert_eq!(grant.token, Epoch::FIRST.next(), "seed {seed}: it was lost, and granted again");
     }
 }
 

@@ -118,6 +118,6 @@ fn heartbeats_that_were_left_out_are_no_silence() {
         world.unpause(victim);
         world.run_for(20 * INTERVAL);
         let view = world.view(0).expect("a view");
-        assert!(view.gone.is_empty() && view.suspended.is_empty(), "{view:?}");
+        assert!(view.tombstones.is_empty() && view.suspended.is_empty(), "{view:?}");
     }
 }

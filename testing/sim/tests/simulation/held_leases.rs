@@ -30,7 +30,7 @@ fn a_lease_outlives_a_change_of_voters() {
         }
         let view = crate::support::newest_view(&run.world);
         let voters: Vec<&str> =
-            view.electorate.voters.iter().map(|(_, name)| name.as_str()).collect();
+            view.voter_config.voters.iter().map(|(_, name)| name.as_str()).collect();
         assert_eq!(voters.len(), 3, "{voters:?}");
         assert!(
             ["n3", "n4", "n5"].iter().all(|name| voters.contains(name)),
@@ -39,7 +39,7 @@ fn a_lease_outlives_a_change_of_voters() {
         let grant = view.leases.iter().next().map(|(_, grant)| grant.token);
         assert_eq!(
             grant,
-            Some(gossip::lease::Epoch::GENESIS.next()),
+            Some(gossip::lease::Epoch::FIRST.next()),
             "seed {seed}: it was lost, and granted again"
         );
     }
@@ -160,7 +160,7 @@ fn an_owner_that_voters_reach_again_is_not_lost_with_a_few_datagrams() {
         }
         let view = crate::support::newest_view(&run.world);
         assert!(!view.suspended.contains(&name), "seed {seed}: it is let in again, or dead");
-        lost += u32::from(view.gone.contains(&name));
+        lost += u32::from(view.tombstones.contains(&name));
     }
     println!("{lost} of 20 were lost");
     assert!(lost <= 5, "{lost} of 20 were lost");
@@ -204,7 +204,7 @@ fn a_node_that_has_announced_a_pause_is_not_declared_dead_by_voters_that_start_m
             run(&scenario, false, &|_| {}).unwrap_or_else(|failure| panic!("{}", failure.what));
         let view = crate::support::newest_view(&world);
         let name = gossip::NodeId::new("n4").expect("a name");
-        assert!(!view.gone.contains(&name), "seed {seed}: {:?}", view.gone);
+        assert!(!view.tombstones.contains(&name), "seed {seed}: {:?}", view.tombstones);
     }
 }
 

@@ -27,8 +27,9 @@ fn a_node_at_the_address_of_another_clusters_member_joins_its_own_seeds() {
     for case in 0..8 {
         let [has_voters, same_name, was_seed] = [1, 2, 4].map(|bit| case & bit != 0);
         let settings = |first: usize| {
-            let founders = (first..first + if has_voters { 3 } else { 0 }).map(|n| format!("n{n}"));
-            Config::builder("sim").voters(founders).build().expect("valid")
+            let initial_voters =
+                (first..first + if has_voters { 3 } else { 0 }).map(|n| format!("n{n}"));
+            Config::builder("sim").voters(initial_voters).build().expect("valid")
         };
         let mut world = World::new(settings(0), 8, case);
         if has_voters {

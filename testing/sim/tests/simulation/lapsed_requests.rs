@@ -26,7 +26,7 @@ fn after_interrupted_decision(seed: u64) -> World {
     acquire(&mut world, 3, "first");
     while world.hosts[..3]
         .iter()
-        .any(|host| host.writing.as_ref().unwrap_or(&host.durable).ballots.accepted.is_none())
+        .any(|host| host.writing.as_ref().unwrap_or(&host.durable).acceptor.accepted.is_none())
     {
         world.step(30 * SECOND).expect("all voters accept the grant");
     }
@@ -46,7 +46,7 @@ fn a_change_of_voters_that_has_lapsed_does_not_take_effect() {
             world.run_for(Duration::from_secs(seconds_to_repair));
             world.network.rules.clear();
             world.run_for(Duration::from_secs(6));
-            assert_eq!(newest_view(&world).electorate.voters.len(), 3);
+            assert_eq!(newest_view(&world).voter_config.voters.len(), 3);
         }
     }
 }
@@ -63,7 +63,7 @@ fn a_lapsed_request_does_not_leave_after_a_slow_write() {
     world.start(candidate, 2);
     world.drain(candidate);
     world.run_for(Duration::from_secs(20));
-    assert_eq!(newest_view(&world).electorate.voters.len(), 3);
+    assert_eq!(newest_view(&world).voter_config.voters.len(), 3);
 }
 
 #[test]

@@ -1,7 +1,7 @@
 //! The invariants of the lasting faults hold, and each catches a mutant.
 
 use gossip::Metadata;
-use gossip::wire::{Head, Item, More, Tag};
+use gossip::wire::{Extension, Head, Item, Tag};
 use gossip_sim::fault::Scenario;
 use gossip_sim::lasting::LastingFault;
 use gossip_sim::lasting::pools::SecondEvent;
@@ -183,7 +183,9 @@ fn the_rules_for_pools_hold_among_a_hundred_nodes() {
 
 #[test]
 fn a_node_that_does_not_learn_that_it_is_behind_is_caught() {
-    let is_news = |item: &Item| matches!(item, Item::More(More::State(_) | More::StateSummary(_)));
+    let is_news = |item: &Item| {
+        matches!(item, Item::Extension(Extension::State(_) | Extension::StateSummary(_)))
+    };
     caught(LastingFault::NarrowPath, |world| drop_items(world, is_news), "state");
 }
 

@@ -36,7 +36,7 @@ fn dead_after(seed: u64) -> u64 {
     }
     let (crashed, name) = (world.now, world.hosts[killed].id.clone());
     world.crash(killed);
-    while !world.view(0).expect("a view").gone.contains(&name) {
+    while !world.view(0).expect("a view").tombstones.contains(&name) {
         assert!(world.now < crashed + 60_000 * MS, "seed {seed}: it is dead after a minute");
         turn(&mut world, &mut held);
     }

@@ -75,11 +75,11 @@ fn readmitted(seed: u64, mutation: Mutation<'_>) -> Result<(), String> {
     world.run_for(Duration::from_secs(30));
     all_say(&world, &BTreeSet::new())?;
     let view = world.view(0).expect("a view");
-    let votes = |&host: &usize| view.electorate.votes(&world.hosts[host].disk);
+    let votes = |&host: &usize| view.voter_config.votes(&world.hosts[host].disk);
     if (0..voters).all(|host| votes(&host)) {
         Ok(())
     } else {
-        Err(format!("{:?}", view.electorate))
+        Err(format!("{:?}", view.voter_config))
     }
 }
 
@@ -101,7 +101,7 @@ fn voters_that_stay_without_a_vote_are_caught() {
             {
                 // A reply to a poll that was never sent.
                 envelope.message =
-                    Message::Testimony { question: 0, opinion: Opinion::Unsure, silent_ms: 0 };
+                    Message::ObserverReply { question: 0, opinion: Opinion::Unsure, silent_ms: 0 };
             }
         }));
     };
@@ -168,7 +168,7 @@ fn given_up(seed: u64, left_out: &[usize]) -> Result<(), String> {
     }
     let former = std::mem::replace(
         &mut world.config,
-        configured.abandon_history(votes.genesis).build().expect("valid"),
+        configured.abandon_history(votes.cluster_id).build().expect("valid"),
     );
     (0..hosts).for_each(|host| world.crash(host));
     for host in 0..hosts {
@@ -183,7 +183,7 @@ fn given_up(seed: u64, left_out: &[usize]) -> Result<(), String> {
     }
     world.run_for(Duration::from_secs(15));
     let view = world.view(3).ok_or("no cluster is bootstrapped")?;
-    if view.genesis == votes.genesis || !gets_lease(&mut world, 3) {
+    if view.cluster_id == votes.cluster_id || !gets_lease(&mut world, 3) {
         return Err("it is the old cluster".to_owned());
     }
     all_say(&world, &BTreeSet::new())

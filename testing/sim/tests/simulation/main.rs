@@ -33,7 +33,7 @@ mod lease_traffic;
 mod levels;
 mod link_memory;
 mod local_verdicts;
-mod lone_founder;
+mod lone_voter;
 mod lost_disks;
 mod mass;
 mod membership;

@@ -69,7 +69,7 @@ fn a_node_that_hears_no_neighbour_learns_of_views_from_the_voters() {
     // Until they are evicted, it gets no other neighbours.
     world.run_for(8 * world.config.interval());
     let view = world.view(orphan).expect("a history");
-    assert!(view.gone.is_empty() && !view.suspended.is_empty(), "{view:?}");
+    assert!(view.tombstones.is_empty() && !view.suspended.is_empty(), "{view:?}");
 }
 
 #[test]

@@ -142,7 +142,7 @@ fn leaving_is_acknowledged_spread_and_no_failure() {
 }
 
 /// Five hosts with disks, and these voters.
-fn electorate(voters: [&str; 3], seed: u64) -> World {
+fn voter_config(voters: [&str; 3], seed: u64) -> World {
     let mut world = World::new(config(100).voters(voters).build().expect("valid"), 5, seed);
     world.give_disks();
     world.start_all();
@@ -154,7 +154,7 @@ fn electorate(voters: [&str; 3], seed: u64) -> World {
 #[test]
 fn a_node_that_does_not_vote_leaves_at_once_and_is_told_nothing_else() {
     for seed in 0..10 {
-        let mut world = electorate(["n0", "n1", "n2"], seed);
+        let mut world = voter_config(["n0", "n1", "n2"], seed);
         world.hosts[4].leaving = true;
         command(&mut world, 4, |node, now| node.leave(now)).expect("it runs");
         let said = events(&mut world, SECOND);
@@ -175,7 +175,7 @@ fn a_node_that_does_not_vote_leaves_at_once_and_is_told_nothing_else() {
 #[test]
 fn a_restarted_voter_that_knows_no_member_is_contacted_soon() {
     for seed in 0..10 {
-        let mut world = electorate(["n0", "n3", "n4"], seed);
+        let mut world = voter_config(["n0", "n3", "n4"], seed);
         (0..3).for_each(|host| world.crash(host));
         world.run_for(Duration::from_secs(100));
         world.start(0, 2);
@@ -199,7 +199,7 @@ fn evicted_nodes_are_contacted_at_their_last_address() {
     world.run_for(Duration::from_secs(20));
     for host in [3, 4] {
         assert!(
-            world.view(0).expect("a view").gone.contains(&world.hosts[host].id),
+            world.view(0).expect("a view").tombstones.contains(&world.hosts[host].id),
             "n{host} is dead"
         );
     }
@@ -244,7 +244,7 @@ fn a_disk_that_goes_back_in_time_is_another_disk() {
         world.run_for(if buried { Duration::from_secs(30) } else { Duration::from_millis(100) });
         let gone = |host: usize, world: &World| {
             let view = world.view(host).expect("a view").clone();
-            view.gone.get(&world.hosts[4].id).map(|gone| gone.incarnation.get())
+            view.tombstones.get(&world.hosts[4].id).map(|gone| gone.incarnation.get())
         };
         assert_eq!(gone(0, &world), Some(if buried { 3 } else { 2 }));
 
@@ -271,14 +271,14 @@ fn a_disk_that_goes_back_in_time_is_another_disk() {
             })
             .collect();
         assert!(
-            reasons.iter().any(|reason| matches!(reason, Refusal::Rewound { .. })),
+            reasons.iter().any(|reason| matches!(reason, Refusal::RolledBack { .. })),
             "{reasons:?}"
         );
         assert_eq!(matches!(reasons[0], Refusal::Incarnation { .. }), forgotten, "{reasons:?}");
         world.run_for(Duration::from_secs(10));
         let identity = world.hosts[4].node.as_ref().expect("it runs").identity().clone();
         assert!(identity.incarnation.get() > 3 && identity.storage != backup.2, "{identity:?}");
-        assert!(!world.view(0).expect("a view").electorate.votes(&identity.storage));
+        assert!(!world.view(0).expect("a view").voter_config.votes(&identity.storage));
         assert_well(&world);
     }
 }

@@ -13,7 +13,7 @@ fn dead(scenario: &Scenario, until: u64) -> (usize, bool) {
         run.step().unwrap_or_else(|failure| panic!("seed {}: {}", scenario.seed, failure.what));
     }
     let view = crate::support::newest_view(&run.world);
-    (view.gone.len(), view.epoch > gossip::lease::Epoch::GENESIS)
+    (view.tombstones.len(), view.epoch > gossip::lease::Epoch::FIRST)
 }
 
 /// A node that neither votes nor holds a lease gets vouchers only from voters that happen to

@@ -178,9 +178,9 @@ fn two_clusters(seed: u64, mutation: Mutation<'_>) -> Result<(), String> {
         start(&mut world, host, &configured(from), seeds, &mut rng);
     }
     world.run_for(Duration::from_secs(15));
-    let genesis = |world: &World, host: usize| world.view(host).map(|view| view.genesis);
+    let cluster_id = |world: &World, host: usize| world.view(host).map(|view| view.cluster_id);
     assert!(
-        genesis(&world, 0).is_some() && genesis(&world, both - 1).is_some(),
+        cluster_id(&world, 0).is_some() && cluster_id(&world, both - 1).is_some(),
         "both have a cluster id"
     );
     mutation(&mut world);
@@ -232,8 +232,9 @@ fn two_clusters_of_one_name_stay_apart_even_if_a_node_knows_both() {
 fn clusters_that_do_not_tell_each_other_apart_are_caught() {
     let says_nothing = |world: &mut World| {
         let config = world.config.clone();
-        world.mutants.tamper =
-            Some(forge(&config, |_, _, items| items.retain(|item| !matches!(item, Item::More(_)))));
+        world.mutants.tamper = Some(forge(&config, |_, _, items| {
+            items.retain(|item| !matches!(item, Item::Extension(_)))
+        }));
     };
     assert!((0..5).all(|seed| two_clusters(seed, &says_nothing).is_err()));
 }

@@ -283,7 +283,7 @@ fn the_traffic_under_heavy_loss_is_bounded() {
         world.run_for(Duration::from_secs(5));
         let factor = sent(&mut world) as f64 / idle as f64;
         assert!(factor < factor_max, "{factor} times the idle traffic at a loss of {loss}");
-        assert!(world.view(0).is_some_and(|view| view.gone.is_empty()));
+        assert!(world.view(0).is_some_and(|view| view.tombstones.is_empty()));
     }
 }
 
@@ -295,7 +295,8 @@ fn link_tests_behind_a_rate_limiter_end() {
     assert_eq!(cluster.recovery(Bottleneck::Packets, 3.0, Trigger::Crash).check(), Ok(()));
 }
 
-/// With these seeds, the cluster relapses for minutes if nodes test all links right after an overload.
+/// With these seeds, the cluster relapses for minutes if nodes test all links right after an
+/// overload.
 #[test]
 #[ignore = "slow: .ci/slow runs it"]
 fn a_hundred_nodes_behind_rate_limiters_do_not_keep_relapsing() {

@@ -33,7 +33,8 @@ fn no_node_is_dead_because_three_parts_meet_again() {
     let mut dead = 0;
     for seed in seed_range(1, 10) {
         let scenario = three_parts(Scenario::calm(seed, 20, 800).voters(5), 50, 80);
-        let gone = crate::support::newest_view(&run_until(&scenario, 80 * SECOND).world).gone.len();
+        let gone =
+            crate::support::newest_view(&run_until(&scenario, 80 * SECOND).world).tombstones.len();
         if gone > 0 {
             println!("seed {seed}: {gone} dead");
         }
@@ -58,7 +59,7 @@ fn no_node_is_suspended_because_three_parts_meet_for_the_eighth_time() {
             assert!(view.suspended.is_empty(), "seed {seed}: {:?} at {at_ms} ms", view.suspended);
         }
         assert_eq!(
-            crate::support::newest_view(&run.world).gone.len(),
+            crate::support::newest_view(&run.world).tombstones.len(),
             0,
             "seed {seed}: no node has crashed"
         );
@@ -83,7 +84,7 @@ fn no_node_is_dead_because_one_that_meets_the_others_is_new() {
             }
             let view = crate::support::newest_view(&run_until(&scenario, 130 * SECOND).world);
             let killed = gossip::NodeId::new("n4").expect("a name");
-            let others = view.gone.iter().filter(|(node, _)| **node != killed).count();
+            let others = view.tombstones.iter().filter(|(node, _)| **node != killed).count();
             assert_eq!(others, 0, "seed {seed}, restarts: {restarts}: no other node has crashed");
         }
     }
@@ -111,7 +112,7 @@ fn a_node_that_crashed_is_dead_soon_after_the_others_meet_though_not_for_long() 
         let (view, killed) =
             (crate::support::newest_view(&run.world), gossip::NodeId::new("n2").expect("a name"));
         assert!(
-            view.gone.contains(&killed),
+            view.tombstones.contains(&killed),
             "seed {seed}: the outage ended at 52 s, and the next begins at 55"
         );
     }
@@ -133,6 +134,6 @@ fn a_voter_that_comes_and_goes_does_not_keep_others_from_a_verdict() {
         let run = run_until(&scenario, 12 * SECOND);
         let (view, killed) =
             (crate::support::newest_view(&run.world), gossip::NodeId::new("n2").expect("a name"));
-        assert!(view.gone.contains(&killed), "seed {seed}: killed at 10.3 s");
+        assert!(view.tombstones.contains(&killed), "seed {seed}: killed at 10.3 s");
     }
 }

@@ -81,7 +81,7 @@ fn is_changed(world: &World, next: &BTreeSet<usize>) -> bool {
     let names: BTreeSet<&NodeId> = next.iter().map(|&host| &world.hosts[host].id).collect();
     let views = (0..HOSTS).filter_map(|host| world.view(host)).max_by_key(|view| view.epoch);
     let voters = views
-        .map(|view| view.electorate.voters.iter().map(|(_, name)| name).collect::<BTreeSet<_>>());
+        .map(|view| view.voter_config.voters.iter().map(|(_, name)| name).collect::<BTreeSet<_>>());
     voters == Some(names)
 }
 
@@ -218,7 +218,7 @@ fn next_voters_whose_old_word_still_counts_are_caught() {
     world.mutants.tamper = Some(Box::new(move |from, bytes: Box<[u8]>| {
         let frame = decode(&config, &bytes, &mut Vec::new());
         let counts = |message: &Message| {
-            matches!(message, Message::Sealed { .. } | Message::Enlisted { .. })
+            matches!(message, Message::JointProgress { .. } | Message::Enlisted { .. })
         };
         if frame.is_ok_and(
             |frame| matches!(&frame.head, Head::Quorum(envelope) if counts(&envelope.message)),

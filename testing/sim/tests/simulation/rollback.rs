@@ -36,7 +36,7 @@ fn restore_snapshot(seed: u64, mutation: Mutation<'_>) -> Result<(), String> {
     let before = world.hosts[host].starts;
     let said = world.restore_snapshot(snapshot);
     let ended =
-        |event: &Event| matches!(event, Event::Refused { reason: Refusal::Rewound { .. }, .. });
+        |event: &Event| matches!(event, Event::Refused { reason: Refusal::RolledBack { .. }, .. });
     assert!(!said.iter().any(ended), "no node has sent it anything yet");
     world.run_for(Duration::from_secs(20));
 

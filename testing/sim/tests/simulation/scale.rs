@@ -139,6 +139,6 @@ fn a_node_that_dies_with_its_neighbours_gets_a_tombstone() {
     let view = world.view(0).expect("a view");
     let dead = world.hosts[..120].iter().filter(|host| host.node.is_none());
     let listed: Vec<&NodeId> =
-        dead.map(|host| &host.id).filter(|id| view.gone.get(id).is_none()).collect();
+        dead.map(|host| &host.id).filter(|id| view.tombstones.get(id).is_none()).collect();
     assert!(listed.is_empty(), "not on record: {listed:?}");
 }

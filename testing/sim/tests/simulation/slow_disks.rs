@@ -147,7 +147,7 @@ fn slow_voters_bootstrap_a_cluster_and_can_be_replaced() {
         world.hosts[4].node.as_mut().expect("it runs").change_voters(now, &names).expect("valid");
         world.drain(4);
         time_to(&mut world, |world| {
-            world.view(4).is_some_and(|view| view.electorate.voters.len() == 1)
+            world.view(4).is_some_and(|view| view.voter_config.voters.len() == 1)
         });
     }
 }

@@ -7,7 +7,7 @@ use std::time::Duration;
 use gossip::Event;
 use gossip::core::{DATAGRAM_MAX, Node, Setup};
 use gossip::state::{Batch, Status};
-use gossip::wire::{Head, Item, More, Reject, decode};
+use gossip::wire::{Extension, Head, Item, Reject, decode};
 use gossip_sim::MS;
 use gossip_sim::eavesdropper::Eavesdropper;
 use gossip_sim::fault::{Fault, Scenario};
@@ -47,7 +47,7 @@ fn sent(world: &mut World, host: usize) -> Vec<(SocketAddr, Vec<u8>)> {
 fn is_about_state(world: &World, datagram: &[u8]) -> bool {
     let mut items = Vec::new();
     let head = decode(&world.config, datagram, &mut items).expect("valid").head;
-    matches!((head, &items[..]), (Head::Delta, [Item::More(More::State(_))]))
+    matches!((head, &items[..]), (Head::Delta, [Item::Extension(Extension::State(_))]))
 }
 
 #[test]

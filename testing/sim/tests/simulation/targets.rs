@@ -231,8 +231,8 @@ fn the_economy_profile_declares_no_node_dead_under_loss() {
         world.network.rules.push((0, Rule::Loss(0.3)));
         world.run_for(Duration::from_secs(300));
         let view = world.view(0).expect("founded");
-        println!("economy, 30 % loss: {} views, {} dead", view.epoch.get(), view.gone.len());
-        assert_eq!(view.gone.len(), 0);
+        println!("economy, 30 % loss: {} views, {} dead", view.epoch.get(), view.tombstones.len());
+        assert_eq!(view.tombstones.len(), 0);
     }
 }
 
@@ -244,7 +244,7 @@ fn in_the_economy_profile_a_killed_node_is_dead_after_eight_to_ten_seconds() {
         let killed = world.now;
         world.crash(7);
         let is_dead = |world: &World| {
-            world.view(0).is_some_and(|view| view.gone.contains(&world.hosts[7].id))
+            world.view(0).is_some_and(|view| view.tombstones.contains(&world.hosts[7].id))
         };
         while !is_dead(&world) && world.now < killed + 20 * SECOND {
             world.run_for(Duration::from_millis(10));

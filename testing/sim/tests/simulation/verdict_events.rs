@@ -31,6 +31,6 @@ fn the_death_of_an_earlier_incarnation_is_not_reported_again() {
     let scenario = scenario.with(150, 151, Fault::Leave(1)).with(200, 250, Fault::Pause(5));
     let world = run(&scenario, false, &|_| {}).unwrap_or_else(|it| panic!("{}", it.what));
     let (rejoined, left) = (world.hosts[5].node.as_ref().expect("it runs"), &world.hosts[1].id);
-    assert!(world.view(5).is_some_and(|view| view.gone.contains(left)));
+    assert!(world.view(5).is_some_and(|view| view.tombstones.contains(left)));
     assert_eq!(rejoined.verdict(left), Verdict::Undecided);
 }

@@ -19,7 +19,7 @@ fn voters_evict_a_dead_node() {
     let scenario = Scenario::calm(1, 5, 100).voters(5).with(50, 55, Fault::Kill(4));
     let world = run(&scenario, false, &|_| {}).unwrap_or_else(|failure| panic!("{}", failure.what));
     let view = newest_view(&world);
-    assert_eq!(view.gone.keys().map(gossip::NodeId::as_str).collect::<Vec<_>>(), ["n4"]);
+    assert_eq!(view.tombstones.keys().map(gossip::NodeId::as_str).collect::<Vec<_>>(), ["n4"]);
     assert_eq!(view.epoch.get(), 2, "suspended, and dead: nothing else was decided");
 }
 
@@ -107,7 +107,7 @@ fn no_node_is_dead_after_all_were_cut_off_from_each_other() {
         let world =
             run(&apart, false, &|_| {}).unwrap_or_else(|failure| panic!("{}", failure.what));
         let view = newest_view(&world);
-        assert!(view.gone.is_empty(), "seed {seed}: {:?}", view.gone);
+        assert!(view.tombstones.is_empty(), "seed {seed}: {:?}", view.tombstones);
     }
 }
 
@@ -120,7 +120,7 @@ fn no_node_is_suspended_while_all_are_isolated() {
     scenario.end = 40_000 * gossip_sim::MS;
     let world = run(&scenario, false, &|world| loses_vouchers(world, 100..200));
     let world = world.unwrap_or_else(|failure| panic!("{}", failure.what));
-    assert_eq!(newest_view(&world).epoch, gossip::lease::Epoch::GENESIS);
+    assert_eq!(newest_view(&world).epoch, gossip::lease::Epoch::FIRST);
 }
 
 /// E1: most of a cluster crashes together, including most observers of the crashed nodes. The
@@ -133,7 +133,7 @@ fn a_node_that_dies_together_with_all_observers_is_found() {
     let scenario =
         (10..40).fold(scenario, |scenario, host| scenario.with(120, 121, Fault::Kill(host)));
     let world = run(&scenario, false, &|_| {}).unwrap_or_else(|failure| panic!("{}", failure.what));
-    assert_eq!(newest_view(&world).gone.len(), 30);
+    assert_eq!(newest_view(&world).tombstones.len(), 30);
 }
 
 /// V1: voters acknowledge a suspended node's heartbeats, only without a voucher. So the node does
@@ -146,7 +146,7 @@ fn a_node_that_is_suspended_by_mistake_is_restored() {
             .unwrap_or_else(|failure| panic!("{}", failure.what));
         let view = newest_view(&world);
         // Only this one suspension and its end can have been decided.
-        restored += u32::from(view.gone.is_empty() && view.epoch.get() == 2);
+        restored += u32::from(view.tombstones.is_empty() && view.epoch.get() == 2);
     }
     assert_eq!(restored, 20, "each was suspended once, and restored once");
 }
@@ -162,7 +162,7 @@ fn a_node_that_was_isolated_is_let_in_again_and_left_alone() {
             run(&scenario, false, &|_| {}).unwrap_or_else(|failure| panic!("{}", failure.what));
         let view = newest_view(&world);
         assert!(
-            view.gone.is_empty() && view.epoch.get() == 2,
+            view.tombstones.is_empty() && view.epoch.get() == 2,
             "suspended once, and restored: {view:?}"
         );
     }
@@ -179,6 +179,6 @@ fn a_voter_that_never_heard_an_incarnation_may_count_against_it() {
         .with(200, 250, Fault::Net(Rule::Partition(vec![3, 4])));
     let world = run(&scenario, false, &|_| {}).unwrap_or_else(|failure| panic!("{}", failure.what));
     let view = newest_view(&world);
-    let gone = view.gone.get(&gossip::NodeId::new("n4").expect("a name")).expect("it died");
+    let gone = view.tombstones.get(&gossip::NodeId::new("n4").expect("a name")).expect("it died");
     assert_eq!(gone.incarnation.get(), 2, "n3 hears it all the time, but no majority does");
 }

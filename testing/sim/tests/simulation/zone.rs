@@ -107,7 +107,9 @@ fn a_zone_that_is_cut_off_for_a_moment_is_back_in_service_at_once() {
             world.run_for(Duration::from_secs(5));
             assert_eq!(converged(&world), Ok(()), "{case}");
             assert!(
-                world.view(0).is_none_or(|view| view.gone.is_empty() && view.suspended.is_empty()),
+                world
+                    .view(0)
+                    .is_none_or(|view| view.tombstones.is_empty() && view.suspended.is_empty()),
                 "{case}"
             );
         }
@@ -143,7 +145,7 @@ fn a_mass_failure_lasts_until_its_last_verdicts() {
     world.run_for(Duration::from_millis(400));
     (134..136).for_each(|host| world.crash(host));
     world.run_for(Duration::from_secs(4));
-    assert_eq!(world.view(0).map(|view| view.gone.len()), Some(66));
+    assert_eq!(world.view(0).map(|view| view.tombstones.len()), Some(66));
     let bytes = (world.network.stats.bytes - before) / 134;
     assert!(bytes <= 50_000, "{bytes} bytes of payload for each survivor");
 }
@@ -162,7 +164,7 @@ fn a_short_outage_during_a_sweep_evicts_no_member() {
         world.network.rules.clear();
         world.run_for(Duration::from_secs(3));
         assert_eq!(
-            world.view(0).map(|view| view.gone.len()),
+            world.view(0).map(|view| view.tombstones.len()),
             Some(8),
             "cut off after {later_ms} ms"
         );

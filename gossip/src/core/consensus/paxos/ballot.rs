@@ -99,8 +99,7 @@ pub enum RegisterMessage {
     },
     /// A nack, the negative reply to `Prepare` or `Accept`: the acceptor has promised a higher
     /// ballot.
-    #[doc(alias = "Nack")]
-    Beaten {
+    Nack {
         /// The ballot that was rejected.
         ballot: Ballot,
         /// The ballot that was promised.

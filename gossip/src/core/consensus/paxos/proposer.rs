@@ -4,7 +4,7 @@ use std::borrow::Cow;
 use std::collections::{BTreeMap, BTreeSet};
 use std::time::Duration;
 
-use super::acceptor::Ballots;
+use super::acceptor::Acceptor;
 use super::ballot::{Ballot, RegisterMessage, Round};
 use super::round_zero;
 use crate::core::context::rng::Rng;
@@ -23,7 +23,7 @@ pub(crate) struct PaxosContext<'a> {
     /// The current incarnation of this voter.
     pub(crate) incarnation: Incarnation,
     /// What this voter has promised and accepted. Owned if the engine has changed it.
-    pub(crate) ballots: Cow<'a, Ballots>,
+    pub(crate) ballots: Cow<'a, Acceptor>,
     /// The messages to send once any change to `ballots` is durable (P1).
     pub(crate) messages: Vec<(StorageId, RegisterMessage)>,
     /// Randomness for the backoff.
@@ -32,7 +32,7 @@ pub(crate) struct PaxosContext<'a> {
 
 impl PaxosContext<'_> {
     fn send_all(&mut self, message: &RegisterMessage, wanted: impl Fn(&StorageId) -> bool) {
-        for voter in self.view.electorate.voters.keys() {
+        for voter in self.view.voter_config.voters.keys() {
             if wanted(voter) {
                 self.messages.push((*voter, message.clone()));
             }
@@ -87,7 +87,8 @@ enum Phase {
 }
 
 impl Paxos {
-    /// Creates an engine with this ballot timeout, which is the unit of its retransmissions and waits.
+    /// Creates an engine with this ballot timeout, which is the unit of its retransmissions and
+    /// waits.
     pub fn new(timeout: Duration) -> Self {
         Self {
             timeout,
@@ -109,8 +110,8 @@ impl Paxos {
     /// How often a request is sent within the first timeout, so that a lost datagram costs only a
     /// fraction of it. More would mostly repeat requests whose replies are still on their way.
     const SENDS_PER_TIMEOUT: u32 = 3;
-    /// After this many timeouts, a proposal without the promises of a majority expires, as it may not
-    /// be justified any more (P5).
+    /// After this many timeouts, a proposal without the promises of a majority expires, as it may
+    /// not be justified any more (P5).
     const PROPOSAL_TIMEOUTS: u32 = 8;
     /// For how many timeouts a voter leaves the next step to the proposer whose request it has just
     /// granted. That allows one for each phase. With less, distant voters beat each other's
@@ -201,11 +202,11 @@ impl Paxos {
         }
     }
 
-    /// With the promises of a majority, proposes the accepted value with the highest ballot, or else
-    /// this voter's own value (P3).
+    /// With the promises of a majority, proposes the accepted value with the highest ballot, or
+    /// else this voter's own value (P3).
     fn finish_preparing(&mut self, cx: &mut PaxosContext<'_>) {
         let Phase::Preparing { ballot, proposal, promises } = &mut self.phase else { return };
-        if !majority(&cx.view.electorate.voters, |voter| promises.contains_key(voter)) {
+        if !majority(&cx.view.voter_config.voters, |voter| promises.contains_key(voter)) {
             return;
         }
         let ballot = *ballot;
@@ -236,7 +237,7 @@ impl Paxos {
             return None;
         }
         accepted.insert(from);
-        let is_chosen = majority(&cx.view.electorate.voters, |voter| accepted.contains(voter));
+        let is_chosen = majority(&cx.view.voter_config.voters, |voter| accepted.contains(voter));
         if is_chosen { Some(value.clone()) } else { None }
     }
 
@@ -293,7 +294,7 @@ impl Paxos {
         &mut self,
         cx: &mut PaxosContext<'_>,
         to: StorageId,
-        act: impl FnOnce(&mut Ballots) -> RegisterMessage,
+        act: impl FnOnce(&mut Acceptor) -> RegisterMessage,
     ) {
         let before = cx.ballots.clone().into_owned();
         let message = act(cx.ballots.to_mut());
@@ -307,7 +308,7 @@ impl Paxos {
                     .is_some_and(|(ballot, _)| Some(*ballot) <= cx.ballots.promised),
             "a ballot that is accepted is not above the promise (P1)"
         );
-        if to != cx.own && !matches!(message, RegisterMessage::Beaten { .. }) {
+        if to != cx.own && !matches!(message, RegisterMessage::Nack { .. }) {
             self.yield_to_rival(cx.now, *cx.ballots != before);
         }
         cx.messages.push((to, message));
@@ -408,7 +409,7 @@ impl Paxos {
         message: &RegisterMessage,
     ) -> Option<Delta> {
         // The next voters of a joint configuration vouch, but do not vote (D3).
-        if !cx.view.electorate.votes(&from) {
+        if !cx.view.voter_config.votes(&from) {
             return None;
         }
         match message {
@@ -434,7 +435,7 @@ impl Paxos {
                 self.on_promise(cx, from, *ballot, accepted.as_ref());
             }
             RegisterMessage::Accepted { ballot } => return self.on_accepted(cx, from, *ballot),
-            RegisterMessage::Beaten { ballot, promised } => {
+            RegisterMessage::Nack { ballot, promised } => {
                 // The next ballot should beat that promise, but one implausible number must not use
                 // up the range (P1).
                 self.round = self.round.towards(promised.round);

@@ -23,22 +23,24 @@ impl<R: Register> Quorum<R> {
     /// Adopts a verified snapshot. If the low-water mark has passed this incarnation, the skipped
     /// views may have evicted it.
     pub(super) fn adopt_snapshot(&mut self, view: View) {
-        let floor_before = self.cx.newest_view().and_then(|view| view.floor);
+        let mark_before = self.cx.newest_view().and_then(|view| view.low_water_mark);
         let mut too_low = false;
-        if view.floor > floor_before && view.floor >= Some(self.cx.identity.incarnation) {
+        if view.low_water_mark > mark_before
+            && view.low_water_mark >= Some(self.cx.identity.incarnation)
+        {
             // Deltas would show whether this incarnation was evicted, and so may save it.
             let waits = self.catchup.prefers_deltas(&self.cx, &view);
             if waits {
                 return;
             }
-            too_low = self.vouchers.on_floor_passed_unseen(&mut self.cx, &mut self.leases);
+            too_low = self.vouchers.on_low_water_mark_passed_unseen(&mut self.cx, &mut self.leases);
         }
-        let floor = view.floor;
+        let low_water_mark = view.low_water_mark;
         // The log must have no gaps, and its decisions do not lead to this view.
         self.catchup.clear_log();
         self.adopt(Arc::new(view), false);
-        if too_low && let Some(floor) = floor {
-            self.cx.push(Output::BelowFloor { floor });
+        if too_low && let Some(low_water_mark) = low_water_mark {
+            self.cx.push(Output::BelowLowWaterMark { low_water_mark });
         }
     }
 
@@ -47,9 +49,9 @@ impl<R: Register> Quorum<R> {
         let stored = self.cx.view().cloned();
         let before = self.cx.newest_view().cloned();
         debug_assert!(
-            before
-                .as_ref()
-                .is_none_or(|before| before.genesis == view.genesis && before.epoch <= view.epoch),
+            before.as_ref().is_none_or(
+                |before| before.cluster_id == view.cluster_id && before.epoch <= view.epoch
+            ),
             "a node follows one cluster, and never returns to an earlier view (I1, S1)"
         );
         self.cx.newest_hash = view.hash();
@@ -58,9 +60,9 @@ impl<R: Register> Quorum<R> {
         // One write stores the view, drops the ballots about its predecessor (P2) and raises the
         // longest lease length (V3).
         self.cx.hard_state.change(|durable| {
-            durable.vouch_for_max =
-                durable.vouch_for_max.max(Some(view.vouch_for.at(Minor::FIRST)));
-            durable.ballots = Default::default();
+            durable.lease_length_max =
+                durable.lease_length_max.max(Some(view.lease_length.at(Minor::FIRST)));
+            durable.acceptor = Default::default();
             durable.view = Some(view.clone());
         });
         self.cx.push(Output::Adopted { view, before, decided_here });
@@ -91,7 +93,7 @@ impl<R: Register> Quorum<R> {
         self.register.rebase(now);
         self.eviction.on_stored(before, &view, now);
         self.requests.on_stored(before, &view, now);
-        if before.is_none_or(|before| before.electorate.since != view.electorate.since) {
+        if before.is_none_or(|before| before.voter_config.since != view.voter_config.since) {
             self.reconfig = Reconfig::new(cx.now.into(), self.vouchers.given().last());
             self.reconfig.start(&view, now);
         }

@@ -29,7 +29,6 @@ impl<R: Register> Quorum<R> {
     }
 
     /// Whether the storage has failed, so that this node neither votes nor vouches.
-    #[doc(alias = "is_broken")]
     pub fn storage_failed(&self) -> bool {
         self.cx.hard_state.is_broken()
     }
@@ -42,13 +41,12 @@ impl<R: Register> Quorum<R> {
     /// Puts a message into an envelope with this node's cluster id and storage id.
     #[doc(hidden)]
     pub fn envelope(&self, message: Message) -> Envelope {
-        let cluster_id = self.view().map_or(ClusterId(0), |view| view.genesis);
-        Envelope { genesis: cluster_id, from: self.cx.identity.storage, message }
+        let cluster_id = self.view().map_or(ClusterId(0), |view| view.cluster_id);
+        Envelope { cluster_id, from: self.cx.identity.storage, message }
     }
 
     /// Sets whether this node delays the bootstrap until its seeds answer, since they may know of
     /// an existing cluster.
-    #[doc(alias = "set_waiting")]
     #[doc(hidden)]
     pub fn set_awaiting_seeds(&mut self, waits: bool) {
         self.bootstrap.set_waiting(waits);
@@ -56,7 +54,6 @@ impl<R: Register> Quorum<R> {
 
     /// Records the epoch that any other node reports. If there is one, a cluster exists and this
     /// node bootstraps none.
-    #[doc(alias = "hear_of_history")]
     #[doc(hidden)]
     pub fn note_cluster_epoch(&mut self, epoch: Option<Epoch>) {
         self.bootstrap.note_epoch(epoch);
@@ -91,7 +88,6 @@ impl<R: Register> Quorum<R> {
     }
 
     /// The newest decision, for nodes that have the view before it.
-    #[doc(alias = "newest_step")]
     #[doc(hidden)]
     pub fn newest_decision(&self) -> Option<Message> {
         self.catchup.newest_decision()
@@ -102,7 +98,6 @@ impl<R: Register> Quorum<R> {
 impl<R: Register> Quorum<R> {
     /// Handles the reply to this voter's direct probe. Any incarnation of the subject may have sent
     /// it.
-    #[doc(alias = "handle_pong")]
     #[doc(hidden)]
     pub fn handle_probe_reply(
         &mut self,
@@ -117,14 +112,12 @@ impl<R: Register> Quorum<R> {
 
     /// Records that a probe could not be sent, because this node does not know the subject's
     /// address.
-    #[doc(alias = "handle_uncallable")]
     #[doc(hidden)]
     pub fn handle_address_unknown(&mut self, question: u32) {
         self.eviction.on_address_unknown(question);
     }
 
     /// Records a local pause of `length`, which does not count as silence of other nodes (S8).
-    #[doc(alias = "stalled")]
     #[doc(hidden)]
     pub fn handle_local_pause(&mut self, length: Duration) {
         self.eviction.on_local_pause(length);
@@ -220,7 +213,6 @@ impl<R: Register> Quorum<R> {
 
     /// Records that a member has refused this incarnation as ended. If it was never in quorum, it
     /// merely started too low.
-    #[doc(alias = "hear_of_own_end")]
     #[doc(hidden)]
     pub fn handle_own_refusal(&mut self) {
         self.vouchers.on_refused(&mut self.cx, &mut self.leases);
@@ -231,41 +223,42 @@ impl<R: Register> Quorum<R> {
     ///
     /// Once the low-water mark has passed an incarnation, its tombstone may have been dropped, so
     /// other nodes cannot tell. The incarnation itself knows if it has stored the view that raised
-    /// the floor, or a later one. It is also safe if this node has all deltas since `shown`, and
-    /// none of them ends it.
+    /// the low-water mark, or a later one. It is also safe if this node has all deltas since
+    /// `shown`, and none of them ends it.
     #[doc(hidden)]
-    pub fn has_seen_floor(&self, whom: &Identity, shown: Option<Epoch>) -> bool {
+    pub fn has_seen_low_water_mark(&self, whom: &Identity, shown: Option<Epoch>) -> bool {
         let Some(view) = self.view() else { return true };
-        if view.floor < Some(whom.incarnation) {
+        if view.low_water_mark < Some(whom.incarnation) {
             return true;
         }
-        let since = self.vouchers.lifecycle().floor_since();
+        let since = self.vouchers.lifecycle().low_water_mark_since();
         shown.is_some_and(|shown| shown >= since || self.catchup.survives(whom, shown, view.epoch))
     }
 
-    /// Whether this incarnation has seen the low-water mark rise to `floor` without getting a
-    /// tombstone itself (S4).
+    /// Whether this incarnation has seen the low-water mark rise to `low_water_mark` without
+    /// getting a tombstone itself (S4).
     #[doc(hidden)]
-    pub fn outlives_floor(&self, floor: Incarnation) -> bool {
-        self.vouchers.lifecycle().outlives_floor(&self.cx, floor)
+    pub fn outlives_low_water_mark(&self, low_water_mark: Incarnation) -> bool {
+        self.vouchers.lifecycle().outlives_low_water_mark(&self.cx, low_water_mark)
     }
 
-    /// Whether this incarnation ignores a refusal for being below the low-water mark `floor`.
+    /// Whether this incarnation ignores a refusal for being below the low-water mark
+    /// `low_water_mark`.
     ///
-    /// It does if it has outlived that floor. If it has not seen that floor yet, it does so for a
-    /// limited time, provided that it is in quorum or was once above a floor: the refusing member
-    /// may be a few views ahead and know few nodes. Waiting is safe. In quorum, this incarnation
-    /// cannot be dead (S4); otherwise it may not use a lease anyway.
-    #[doc(alias = "spared_by_floor")]
+    /// It does if it has outlived that low-water mark. If it has not seen that low-water mark yet,
+    /// it does so for a limited time, provided that it is in quorum or was once above a low-water
+    /// mark: the refusing member may be a few views ahead and know few nodes. Waiting is safe. In
+    /// quorum, this incarnation cannot be dead (S4); otherwise it may not use a lease anyway.
     #[doc(hidden)]
-    pub fn ignores_floor_refusal(&mut self, floor: Incarnation) -> bool {
-        let unseen = self.view().is_some_and(|view| view.floor < Some(floor));
-        let waits = unseen && self.vouchers.lifecycle().may_await_floor(self.quorum_status());
-        if self.outlives_floor(floor) {
+    pub fn ignores_low_water_refusal(&mut self, low_water_mark: Incarnation) -> bool {
+        let unseen = self.view().is_some_and(|view| view.low_water_mark < Some(low_water_mark));
+        let waits =
+            unseen && self.vouchers.lifecycle().may_await_low_water_mark(self.quorum_status());
+        if self.outlives_low_water_mark(low_water_mark) {
             return true;
         }
         // The first such refusal starts the wait.
-        waits && self.catchup.awaits_floor(&self.cx)
+        waits && self.catchup.awaits_low_water_mark(&self.cx)
     }
 }
 
@@ -304,7 +297,7 @@ impl<R: Register> Quorum<R> {
     pub fn change_voters(&mut self, voters: Names) {
         // The epoch is a placeholder. The request is bound to the current configuration each time
         // that it is sent.
-        self.submit(RequestKind::Change { voters, since: Epoch::GENESIS });
+        self.submit(RequestKind::Change { voters, since: Epoch::FIRST });
     }
 
     /// On a voter: starts or continues a change to these voters without a request, or gives it up
@@ -326,10 +319,9 @@ impl<R: Register> Quorum<R> {
     ///
     /// [`ConfigError`] if this node's own settings do not allow that length. No request is sent
     /// then.
-    #[doc(alias = "set_vouch")]
     #[doc(hidden)]
     pub fn set_lease_length(&mut self, length: Duration) -> Result<(), ConfigError> {
-        self.cx.settings.check_vouch(length)?;
+        self.cx.settings.check_lease_length(length)?;
         self.leases.set_length(
             &mut self.cx,
             self.vouchers.quorum_status(),
@@ -340,20 +332,18 @@ impl<R: Register> Quorum<R> {
 
     /// Asks for this cluster version ([`View::cluster_version`]). A voter proposes it only if it
     /// hears all voters, and all support it.
-    #[doc(alias = "raise_level")]
     #[doc(hidden)]
     pub fn raise_cluster_version(&mut self, version: Minor) {
         if let Some(view) = self.view() {
-            self.submit(RequestKind::SetVouch { length: view.vouch_for.at(version) });
+            self.submit(RequestKind::SetLeaseLength { length: view.lease_length.at(version) });
         }
     }
 
     /// Asks the voters to abort a joint configuration before it times out. No node asks for this on
     /// its own initiative.
-    #[doc(alias = "unseal")]
     #[doc(hidden)]
     pub fn abort_reconfig(&mut self) {
-        self.submit(RequestKind::Unseal { since: Epoch::GENESIS });
+        self.submit(RequestKind::AbortJoint { since: Epoch::FIRST });
     }
 
     fn submit(&mut self, kind: RequestKind) {
@@ -373,7 +363,6 @@ impl<R: Register> Quorum<R> {
 
     /// Whether this node is idle: it holds, requests and releases no lease, and has no other
     /// pending request.
-    #[doc(alias = "owes_nothing")]
     pub fn is_idle(&self) -> bool {
         self.leases.is_idle()
     }

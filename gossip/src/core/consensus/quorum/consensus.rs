@@ -38,8 +38,8 @@ impl<R: Register> Quorum<R> {
 
     /// Whether the voter that has this one's promise acknowledges no heartbeats (P4).
     fn has_deaf_rival(&self, observations: &dyn Observations, view: &View) -> bool {
-        let Some(ballot) = self.cx.hard_state.ballots().promised else { return false };
-        let Some(name) = view.electorate.voters.get(&ballot.proposer) else { return false };
+        let Some(ballot) = self.cx.hard_state.acceptor().promised else { return false };
+        let Some(name) = view.voter_config.voters.get(&ballot.proposer) else { return false };
         let rival = Subject { id: name.clone(), incarnation: ballot.incarnation };
         observations.sight(&rival).is_some_and(|seen| seen.deaf)
     }
@@ -76,7 +76,7 @@ impl<R: Register> Quorum<R> {
             return Some(step);
         }
         let urgent =
-            |cx: &Context| view.electorate.next.is_some() || self.eviction.is_pending(cx, view);
+            |cx: &Context| view.voter_config.next.is_some() || self.eviction.is_pending(cx, view);
         self.requests.next_delta(cx, observations, view, urgent).filter(applies)
     }
 
@@ -91,7 +91,7 @@ impl<R: Register> Quorum<R> {
         let Some(view) = self.cx.voting() else { return };
         if base < view.epoch {
             // The sender lacks the decisions since then.
-            if view.electorate.vouches(&from) {
+            if view.voter_config.vouches(&from) {
                 self.catchup.serve(&mut self.cx, sender, Some(base));
             }
         } else if base > view.epoch {
@@ -134,7 +134,7 @@ impl<R: Register> Quorum<R> {
             hash: self.cx.hash,
             own: self.cx.identity.storage,
             incarnation: self.cx.identity.incarnation,
-            journal: &mut self.cx.hard_state,
+            hard_state: &mut self.cx.hard_state,
             outputs: &mut self.cx.outputs,
             rng: &mut self.cx.rng,
         };
@@ -151,7 +151,7 @@ impl<R: Register> Quorum<R> {
             && let Some(decision) = self.catchup.decision(before.epoch.next())
         {
             let own = self.cx.identity.storage;
-            for &voter in before.electorate.voters.keys().filter(|&&voter| voter != own) {
+            for &voter in before.voter_config.voters.keys().filter(|&&voter| voter != own) {
                 self.cx.send_at_once(Recipient::Voter(voter), decision.clone());
             }
         }

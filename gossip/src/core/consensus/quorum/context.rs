@@ -68,12 +68,12 @@ impl Context {
 
     /// The lease length of the stored view. Zero without a view.
     pub(super) fn lease_length(&self) -> Duration {
-        self.view().map_or(Duration::ZERO, |view| view.vouch_for.get())
+        self.view().map_or(Duration::ZERO, |view| view.lease_length.get())
     }
 
     /// Whether the stored view has a joint configuration.
     pub(super) fn is_joint(&self) -> bool {
-        self.view().is_some_and(|view| view.electorate.next.is_some())
+        self.view().is_some_and(|view| view.voter_config.next.is_some())
     }
 
     /// The newest view, which may not be stored yet.
@@ -89,7 +89,7 @@ impl Context {
         let view = self.view()?;
         // The vote belongs to the storage id, so a voter keeps it while it is suspended or evicted
         // (D3).
-        view.electorate.votes(&self.identity.storage).then_some(view)
+        view.voter_config.votes(&self.identity.storage).then_some(view)
     }
 
     /// The stored view, if this node votes under it and knows of no later one.
@@ -104,7 +104,7 @@ impl Context {
         let is_embedded = match self.newest_view() {
             Some(own) => !own.epoch.is_from_store(),
             // Only a cluster of voters with disks has initial voters.
-            None => !self.settings.founders.is_empty(),
+            None => !self.settings.initial_voters.is_empty(),
         };
         self.has_store || !is_embedded || !epoch.is_from_store()
     }
@@ -120,9 +120,12 @@ impl Context {
     }
 
     pub(super) fn send(&mut self, to: Recipient, message: Message) {
-        use Message::{Answer, Ask, Inquire, Testimony};
+        use Message::{Answer, ObserverPoll, ObserverReply, Query};
         // Opinions rest on no hard state, and would be too old after a slow write (D1).
-        if matches!(message, Ask { .. } | Answer { .. } | Inquire { .. } | Testimony { .. }) {
+        if matches!(
+            message,
+            Query { .. } | Answer { .. } | ObserverPoll { .. } | ObserverReply { .. }
+        ) {
             self.send_at_once(to, message);
         } else {
             self.push(Output::Send { to, message });
@@ -144,7 +147,7 @@ impl Context {
 
     /// Sends a message to every voter, including this one.
     pub(super) fn send_voters(&mut self, view: &View, message: &Message) {
-        for &voter in view.electorate.voters.keys() {
+        for &voter in view.voter_config.voters.keys() {
             self.send(Recipient::Voter(voter), message.clone());
         }
     }
@@ -153,7 +156,7 @@ impl Context {
     /// (D4).
     pub(super) fn rank(&self, view: &View, observations: &dyn Observations) -> u32 {
         let mut rank = 0;
-        for (storage, name) in view.electorate.voters.iter() {
+        for (storage, name) in view.voter_config.voters.iter() {
             if *storage < self.identity.storage
                 && !view.suspended.contains(name)
                 && observations.trusts(storage, name)
@@ -177,7 +180,7 @@ impl Context {
     pub(super) fn update_round_trip(&mut self, observations: &dyn Observations) {
         let mut longest = None;
         if let Some(view) = self.voting() {
-            for (storage, name) in view.electorate.voters.iter() {
+            for (storage, name) in view.voter_config.voters.iter() {
                 longest = longest.max(observations.round_trip(storage, name));
             }
         }

@@ -17,15 +17,18 @@ impl<R: Register> Quorum<R> {
     /// Whether a message is from this node's cluster, or is of a kind that is accepted from any
     /// cluster.
     pub(super) fn accepts(&self, envelope: &Envelope) -> bool {
-        use Message::{Decided, Enlist, Fetch, Founding, Inquire, Misfounded, Snapshot, Testimony};
+        use Message::{
+            Bootstrap, BootstrapConflict, Decided, Enlist, Fetch, ObserverPoll, ObserverReply,
+            Snapshot,
+        };
         match (&envelope.message, self.cx.view()) {
             // These are sent before the two nodes are known to share a cluster id.
-            (Founding { .. } | Misfounded { .. } | Enlist | Fetch { .. }, _) => true,
-            (Inquire { .. } | Snapshot { .. } | Decided { .. }, None) => true,
+            (Bootstrap { .. } | BootstrapConflict { .. } | Enlist | Fetch { .. }, _) => true,
+            (ObserverPoll { .. } | Snapshot { .. } | Decided { .. }, None) => true,
             // An observer that has just joined may have no view yet. The number of the poll
             // identifies its reply.
-            (Testimony { .. }, Some(_)) if envelope.genesis == ClusterId(0) => true,
-            (_, view) => view.is_some_and(|view| envelope.genesis == view.genesis),
+            (ObserverReply { .. }, Some(_)) if envelope.cluster_id == ClusterId(0) => true,
+            (_, view) => view.is_some_and(|view| envelope.cluster_id == view.cluster_id),
         }
     }
 
@@ -40,7 +43,7 @@ impl<R: Register> Quorum<R> {
         let evidence = VoterEvidence { observations, vouchers: &self.vouchers };
         match envelope.message {
             // With a store there is neither a bootstrap nor Paxos, so the sender is misconfigured.
-            Message::Founding { .. } | Message::Register { .. } if self.store.is_some() => {
+            Message::Bootstrap { .. } | Message::Register { .. } if self.store.is_some() => {
                 cx.refused += 1;
             }
             Message::Decided { epoch, .. } | Message::Snapshot { epoch, .. }
@@ -52,23 +55,23 @@ impl<R: Register> Quorum<R> {
             // themselves for ever (K8).
             Message::Fetch { .. }
                 if self.store.as_ref().is_some_and(|store| store.lacks_own_cluster()) => {}
-            Message::Founding { ref founders, complete } => {
+            Message::Bootstrap { ref initial_voters, complete } => {
                 let before = cx.view().cloned();
-                self.bootstrap.on_announcement(cx, sender, from, founders, complete);
+                self.bootstrap.on_announcement(cx, sender, from, initial_voters, complete);
                 self.on_stored(before.as_deref());
             }
-            Message::Misfounded { ref names }
-                if Bootstrap::is_duplicate(cx, envelope.genesis, names) =>
+            Message::BootstrapConflict { ref names }
+                if Bootstrap::is_duplicate(cx, envelope.cluster_id, names) =>
             {
                 cx.duplicate = true;
-                cx.emit(Event::DuplicateCluster { genesis: envelope.genesis });
+                cx.emit(Event::DuplicateCluster { genesis: envelope.cluster_id });
                 self.vouchers.drop_received(cx, &mut self.leases);
             }
-            Message::Misfounded { ref names } => self.bootstrap.on_conflict(cx, from, names),
+            Message::BootstrapConflict { ref names } => self.bootstrap.on_conflict(cx, from, names),
             Message::Register { base, hash, ref message } => {
                 self.on_register(sender, from, base, hash, message);
             }
-            Message::Ask { question, ref subject } => {
+            Message::Query { question, ref subject } => {
                 self.eviction.on_query(cx, evidence, (sender, question), from, subject);
             }
             Message::Answer { question, ref subject, opinion } => {
@@ -77,14 +80,14 @@ impl<R: Register> Quorum<R> {
             Message::Certificate { ref subject, since } => {
                 self.eviction.on_certificate(cx, from, subject, since);
             }
-            Message::Inquire { question, ref subject } => {
+            Message::ObserverPoll { question, ref subject } => {
                 evidence.answer_poll(cx, sender, question, subject);
             }
-            Message::Testimony { question, opinion, silent_ms } => {
+            Message::ObserverReply { question, opinion, silent_ms } => {
                 let silent = Duration::from_millis(u64::from(silent_ms));
                 self.eviction.on_observer_reply(cx, evidence, sender, question, (opinion, silent));
             }
-            Message::Sealed { epoch, certified } => {
+            Message::JointProgress { epoch, certified } => {
                 self.reconfig.on_progress(cx, from, epoch, certified);
             }
             Message::Enlist => match &mut self.store {
@@ -120,7 +123,7 @@ impl<R: Register> Quorum<R> {
                     self.adopt_snapshot(view);
                 }
             }
-            Message::Request { ref owner, number, wish: ref kind } => {
+            Message::Request { ref owner, number, ref kind } => {
                 let request =
                     Request { owner: owner.clone(), number, kind: kind.clone(), from: sender };
                 self.requests.on_request(

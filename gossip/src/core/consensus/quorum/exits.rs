@@ -27,7 +27,7 @@ impl Exits {
     pub(super) fn record(&mut self, notice: &ExitNotice, view: &View, now: Duration) -> bool {
         let subject = subject_of(&notice.process);
         let known = self.notices.get(&subject).is_some_and(|(known, _)| known == notice);
-        if known || view.is_gone(&subject.id, subject.incarnation) {
+        if known || view.has_tombstone(&subject.id, subject.incarnation) {
             return false;
         }
         self.notices.insert(subject, (notice.clone(), now));
@@ -41,7 +41,7 @@ impl Exits {
 
     /// Drops the notices of evicted processes.
     pub(super) fn prune(&mut self, view: &View) {
-        self.notices.retain(|subject, _| !view.is_gone(&subject.id, subject.incarnation));
+        self.notices.retain(|subject, _| !view.has_tombstone(&subject.id, subject.incarnation));
     }
 
     /// Whether the process of this subject has ended. Not if this node hears another that an

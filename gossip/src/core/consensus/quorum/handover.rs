@@ -29,7 +29,7 @@ impl QuorumHandover {
     /// previous process has shown to others, and it still has a grant of that process. An eviction
     /// would have freed all of them.
     pub(crate) fn continues_in(&self, view: &View, own: &Identity) -> bool {
-        view.genesis == self.view.genesis
+        view.cluster_id == self.view.cluster_id
             && view.epoch >= self.view.epoch
             && self.leases.iter().any(|(lease, token)| {
                 view.leases

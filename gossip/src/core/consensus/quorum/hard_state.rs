@@ -8,7 +8,7 @@ use std::sync::Arc;
 
 use serde::{Deserialize, Serialize};
 
-use crate::core::consensus::paxos::{Ballots, RegisterMessage};
+use crate::core::consensus::paxos::{Acceptor, RegisterMessage};
 use crate::core::types::identity::Incarnation;
 use crate::core::types::view::{Epoch, InitialVoters, LeaseLength, View};
 
@@ -17,28 +17,29 @@ use crate::core::types::view::{Epoch, InitialVoters, LeaseLength, View};
 pub struct Durable {
     /// The initial voters that this storage id has agreed to. A storage id agrees to at most one
     /// list, ever.
-    #[doc(alias = "initial_voters")]
-    pub founders: Option<InitialVoters>,
+    #[serde(rename = "founders")]
+    pub initial_voters: Option<InitialVoters>,
     /// The newest view. There is none before all initial voters have agreed.
     pub view: Option<Arc<View>>,
     /// What this voter has promised and accepted about the next view.
-    pub ballots: Ballots,
+    #[serde(rename = "ballots")]
+    pub acceptor: Acceptor,
     /// The longest lease length in any view that this node has ever stored (V3).
-    #[doc(alias = "lease_length_max")]
-    pub vouch_for_max: Option<LeaseLength>,
+    #[serde(rename = "vouch_for_max")]
+    pub lease_length_max: Option<LeaseLength>,
 }
 
 impl Durable {
     /// The incarnation in which the node starts next: `next`, or a higher one that is above the
     /// stored low-water mark.
     ///
-    /// An incarnation at or below the floor would be refused by every member that does not know its
-    /// name, such as all members that have just started.
+    /// An incarnation at or below the low-water mark would be refused by every member that does not
+    /// know its name, such as all members that have just started.
     pub fn begins_at(&self, next: Incarnation) -> Incarnation {
         if let Some(view) = &self.view
-            && let Some(floor) = view.floor
+            && let Some(low_water_mark) = view.low_water_mark
         {
-            next.max(floor.next())
+            next.max(low_water_mark.next())
         } else {
             next
         }
@@ -143,8 +144,8 @@ impl HardState {
     }
 
     /// The newest ballots.
-    pub fn ballots(&self) -> &Ballots {
-        &self.wanted.ballots
+    pub fn acceptor(&self) -> &Acceptor {
+        &self.wanted.acceptor
     }
 
     /// Changes the state. A change that leaves it equal does not count.
@@ -163,11 +164,11 @@ impl HardState {
     }
 
     /// Changes what this voter has promised and accepted.
-    pub fn change_ballots(
+    pub fn change_acceptor(
         &mut self,
-        act: impl FnOnce(&mut Ballots) -> RegisterMessage,
+        act: impl FnOnce(&mut Acceptor) -> RegisterMessage,
     ) -> RegisterMessage {
-        self.change(|durable| act(&mut durable.ballots))
+        self.change(|durable| act(&mut durable.acceptor))
     }
 
     /// The next state to write, if there is one and no other is being written.
@@ -249,7 +250,7 @@ impl HardState {
     pub(super) fn hash_state<H: Hasher>(&self, into: &mut H) {
         // Views are left out, because the caller includes their hashes.
         let hash = |durable: &Durable, into: &mut H| {
-            (&durable.founders, &durable.ballots, durable.vouch_for_max).hash(into);
+            (&durable.initial_voters, &durable.acceptor, durable.lease_length_max).hash(into);
         };
         hash(&self.wanted, into);
         hash(&self.written, into);

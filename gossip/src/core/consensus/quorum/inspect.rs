@@ -15,16 +15,13 @@ pub struct Load {
     /// Views among these outputs.
     pub adopted: usize,
     /// Suspicion rounds, if this node votes.
-    #[doc(alias = "rounds")]
-    pub cases: usize,
+    pub rounds: usize,
     /// Observer polls, if this node votes.
-    #[doc(alias = "polls")]
-    pub inquiries: usize,
+    pub polls: usize,
     /// Requests of other nodes that wait for this voter.
     pub requests: usize,
     /// Decisions kept for nodes that are behind.
-    #[doc(alias = "decisions")]
-    pub steps: usize,
+    pub decisions: usize,
     /// The size of the snapshots being downloaded and served, in bytes.
     pub snapshots: usize,
 }
@@ -38,10 +35,10 @@ impl<R: Register> Quorum<R> {
         Load {
             outputs: self.cx.outputs.len(),
             adopted: self.cx.outputs.adopted(),
-            cases,
-            inquiries,
+            rounds: cases,
+            polls: inquiries,
             requests: self.requests.len(),
-            steps,
+            decisions: steps,
             snapshots,
         }
     }

@@ -83,7 +83,10 @@ impl<R: Register> Quorum<R> {
             started: now.boot,
             hash,
             newest_hash: hash,
-            outdated: found.view.as_ref().is_some_and(|view| view.cluster_version() > Minor::LEVEL),
+            outdated: found
+                .view
+                .as_ref()
+                .is_some_and(|view| view.cluster_version() > Minor::CLUSTER_VERSION),
             hard_state: HardState::new(found, identity.storage != StorageId::default()),
             outputs: Outputs::default(),
             rng: Rng::new(rng_seed),
@@ -223,7 +226,6 @@ impl<R: Register> Quorum<R> {
 
     /// Treats the storage as failed, because other nodes show that it was rolled back (I3). This
     /// node no longer votes or vouches.
-    #[doc(alias = "distrust_disk")]
     pub fn disable_storage(&mut self) {
         let before = self.cx.view().cloned();
         self.cx.outputs.forget_unwritten(self.cx.hard_state.written_version());
@@ -245,8 +247,8 @@ impl<R: Register> Quorum<R> {
             match &output {
                 Some(Output::Adopted { view, .. }) =>
                     self.cx.view().is_some_and(|stored| stored.epoch >= view.epoch),
-                Some(Output::Send { message: Message::Founding { .. }, .. }) =>
-                    self.cx.hard_state.stored().founders.is_some(),
+                Some(Output::Send { message: Message::Bootstrap { .. }, .. }) =>
+                    self.cx.hard_state.stored().initial_voters.is_some(),
                 _ => true,
             },
             "a view or a list of initial voters leaves only after it was written (section 14)"

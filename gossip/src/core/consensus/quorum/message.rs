@@ -17,8 +17,7 @@ use crate::core::types::view::{
 #[derive(Debug, Clone, PartialEq, Eq, Hash, Serialize, Deserialize)]
 pub struct Envelope {
     /// The cluster id of the sender. Zero if the sender has none yet.
-    #[doc(alias = "cluster_id")]
-    pub genesis: ClusterId,
+    pub cluster_id: ClusterId,
     /// The sender's storage id. All zero if the sender has no storage.
     pub from: StorageId,
     /// The message itself.
@@ -29,19 +28,16 @@ pub struct Envelope {
 #[derive(Debug, Clone, PartialEq, Eq, Hash, Serialize, Deserialize)]
 pub enum Message {
     /// Bootstrap, between initial voters: the sender has persisted this list.
-    #[doc(alias = "Bootstrap")]
-    Founding {
+    Bootstrap {
         /// The initial voters.
-        #[doc(alias = "initial_voters")]
-        founders: InitialVoters,
+        initial_voters: InitialVoters,
         /// Whether the sender has received the same list from all nodes on it.
         complete: bool,
     },
     /// Bootstrap conflict, between nodes with different lists: the names on the sender's list. To a
     /// node of another cluster: the receiver's name, which is that of a voter in the sender's
     /// cluster.
-    #[doc(alias = "BootstrapConflict")]
-    Misfounded {
+    BootstrapConflict {
         /// The names.
         names: Names,
     },
@@ -56,8 +52,7 @@ pub enum Message {
     },
     /// A query between voters, for the receiver's opinion of a subject, and for its certificate if
     /// it has issued one.
-    #[doc(alias = "Query")]
-    Ask {
+    Query {
         /// The number of the query, which the reply repeats.
         question: u32,
         /// The subject.
@@ -81,16 +76,14 @@ pub enum Message {
         since: Epoch,
     },
     /// Observer poll: a voter asks an observer for its opinion of a subject.
-    #[doc(alias = "ObserverPoll")]
-    Inquire {
+    ObserverPoll {
         /// The number of the query, which the reply repeats.
         question: u32,
         /// The subject.
         subject: Subject,
     },
-    /// An observer's reply to `Inquire`.
-    #[doc(alias = "ObserverReply")]
-    Testimony {
+    /// An observer's reply to `ObserverPoll`.
+    ObserverReply {
         /// The number of the query.
         question: u32,
         /// The observer's opinion of the subject.
@@ -100,8 +93,7 @@ pub enum Message {
         silent_ms: u32,
     },
     /// The sender's progress in a joint configuration, between the old and the new voters.
-    #[doc(alias = "JointProgress")]
-    Sealed {
+    JointProgress {
         /// The epoch of the newest view that the sender has stored.
         epoch: Epoch,
         /// The epoch of the joint configuration, if all vouchers that the sender gave before it
@@ -152,8 +144,7 @@ pub enum Message {
         /// The number of its request.
         number: u64,
         /// The kind of the request.
-        #[doc(alias = "kind")]
-        wish: RequestKind,
+        kind: RequestKind,
     },
     /// The reply to a request that can never be granted as it is.
     Denied {
@@ -190,14 +181,12 @@ pub enum RequestKind {
     },
     /// To change the lease length or, if `length` carries a higher cluster version than the view,
     /// to raise the version.
-    #[doc(alias = "SetLeaseLength")]
-    SetVouch {
+    SetLeaseLength {
         /// The new length.
         length: LeaseLength,
     },
     /// To abort a joint configuration.
-    #[doc(alias = "AbortJoint")]
-    Unseal {
+    AbortJoint {
         /// The epoch of the joint configuration.
         since: Epoch,
     },
@@ -209,7 +198,7 @@ impl RequestKind {
     pub(super) fn bound_to(self, since: Epoch) -> Self {
         match self {
             Self::Change { voters, .. } => Self::Change { voters, since },
-            Self::Unseal { .. } => Self::Unseal { since },
+            Self::AbortJoint { .. } => Self::AbortJoint { since },
             other => other,
         }
     }
@@ -217,7 +206,7 @@ impl RequestKind {
     /// The cluster version that this request asks for, if it is an upgrade request.
     pub(super) fn raises_to(&self) -> Option<Minor> {
         match self {
-            Self::SetVouch { length } if length.cluster_version() > Minor::FIRST => {
+            Self::SetLeaseLength { length } if length.cluster_version() > Minor::FIRST => {
                 Some(length.cluster_version())
             }
             _ => None,
@@ -228,7 +217,7 @@ impl RequestKind {
     /// be ignored.
     pub(super) fn is_stale(&self, current: Epoch) -> bool {
         match self {
-            Self::Change { since, .. } | Self::Unseal { since } => *since != current,
+            Self::Change { since, .. } | Self::AbortJoint { since } => *since != current,
             _ => false,
         }
     }

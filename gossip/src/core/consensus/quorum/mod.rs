@@ -79,9 +79,9 @@ pub use crate::core::types::time::Moment;
 pub use {
     crate::core::types::quorum_status::{Denial, LeaseState, QuorumStatus},
     crate::core::types::view::{
-        Cause, ClusterId, Delta, Epoch, GONE_MAX, Grant, Inapplicable, InitialVoters, LEASES_MAX,
-        LeaseLength, LeaseName, Names, SUSPENDED_MAX, Subject, Subjects, Suspension, Table,
-        Tombstone, VOTERS_MAX, View, VoterConfig, Voters, majority,
+        Cause, ClusterId, Delta, Epoch, Grant, Inapplicable, InitialVoters, LEASES_MAX,
+        LeaseLength, LeaseName, Names, SUSPENDED_MAX, Subject, Subjects, Suspension,
+        TOMBSTONES_MAX, Table, Tombstone, VOTERS_MAX, View, VoterConfig, Voters, majority,
     },
     hard_state::{HardState, StorageState},
     inspect::Load,

@@ -30,8 +30,7 @@ pub enum Output {
         decided_here: bool,
     },
     /// A direct probe must be sent to a member, because the poll of its observers was inconclusive.
-    #[doc(alias = "Probe")]
-    Call {
+    Probe {
         /// The member.
         member: Key,
         /// The number of the poll, which the reply repeats.
@@ -39,11 +38,9 @@ pub enum Output {
     },
     /// The low-water mark has passed this incarnation, which has ended or started too low. The node
     /// must restart above the mark.
-    #[doc(alias = "BelowLowWaterMark")]
-    BelowFloor {
+    BelowLowWaterMark {
         /// The low-water mark of the view that has just been stored.
-        #[doc(alias = "low_water_mark")]
-        floor: Incarnation,
+        low_water_mark: Incarnation,
     },
     /// An event for the user.
     Event(Event),
@@ -139,12 +136,17 @@ impl Outputs {
             let mut hasher = std::hash::DefaultHasher::new();
             version.saturating_sub(written).hash(&mut hasher);
             match output {
-                Output::Send { message: Message::Ask { .. } | Message::Inquire { .. }, .. } => {
+                Output::Send {
+                    message: Message::Query { .. } | Message::ObserverPoll { .. },
+                    ..
+                } => {
                     continue;
                 }
                 Output::Send { to, message } => (to, message).hash(&mut hasher),
                 Output::Adopted { view, .. } => view.epoch.hash(&mut hasher),
-                Output::Call { .. } | Output::BelowFloor { .. } | Output::Event(_) => continue,
+                Output::Probe { .. } | Output::BelowLowWaterMark { .. } | Output::Event(_) => {
+                    continue;
+                }
             }
             waiting.insert(hasher.finish());
         }

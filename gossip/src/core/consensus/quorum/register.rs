@@ -66,8 +66,7 @@ pub struct RegisterContext<'a> {
     /// The current incarnation of this voter.
     pub incarnation: Incarnation,
     /// The hard state. A change is persisted before any message that depends on it is sent.
-    #[doc(alias = "hard_state")]
-    pub journal: &'a mut HardState,
+    pub hard_state: &'a mut HardState,
     /// The queue for messages to others.
     pub outputs: &'a mut Outputs,
     /// Randomness for the back-off.
@@ -83,7 +82,7 @@ impl RegisterContext<'_> {
             view: self.view,
             own: self.own,
             incarnation: self.incarnation,
-            ballots: Cow::Borrowed(self.journal.ballots()),
+            ballots: Cow::Borrowed(self.hard_state.acceptor()),
             messages: Vec::new(),
             rng: self.rng,
         };
@@ -91,7 +90,7 @@ impl RegisterContext<'_> {
         let PaxosContext { ballots, messages, .. } = cx;
         // The change comes first, so that the messages below wait for its write (P1).
         if let Cow::Owned(ballots) = ballots {
-            self.journal.change(|durable| durable.ballots = ballots);
+            self.hard_state.change(|durable| durable.acceptor = ballots);
         }
         for (to, message) in messages {
             // A request promises nothing, except that round 0 is never used again (P6).
@@ -101,7 +100,7 @@ impl RegisterContext<'_> {
                 {
                     0
                 }
-                _ => self.journal.version(),
+                _ => self.hard_state.version(),
             };
             let message = Message::Register { base: self.view.epoch, hash: self.hash, message };
             self.outputs.push(Output::Send { to: Recipient::Voter(to), message }, version);

@@ -24,11 +24,9 @@ const DEAF_AFTER_MAX: Duration = Duration::from_secs(3600);
 pub struct Settings {
     /// The initial voters, by their configured names. Empty for a node that only joins an existing
     /// cluster.
-    #[doc(alias = "initial_voters")]
-    pub founders: Vec<NodeId>,
+    pub initial_voters: Vec<NodeId>,
     /// The lease length, L_v, of a cluster that this node bootstraps.
-    #[doc(alias = "lease_length")]
-    pub vouch_for: LeaseLength,
+    pub lease_length: LeaseLength,
     /// The largest relative error of a clock's rate, ρ.
     pub rho: f64,
     /// How much of each voucher its holder leaves unused.
@@ -50,20 +48,11 @@ impl Settings {
     /// # Errors
     ///
     /// [`ConfigError`] if they are not. It names the setting that does not fit.
-    pub fn check_vouch(&self, length: Duration) -> Result<(), ConfigError> {
+    pub fn check_lease_length(&self, length: Duration) -> Result<(), ConfigError> {
         // W grows with the lease length.
         let &Self { rho: drift, margin, interval, deaf_after, .. } = self;
         LeaseConstraints { interval, drift, margin, deaf_after: deaf_after.max(length) }
             .check(length)
-    }
-
-    /// Whether leases of this length are long enough for the heartbeat interval.
-    ///
-    /// # Errors
-    ///
-    /// [`ConfigError`] if they are too short.
-    pub fn check_lease(&self, length: Duration) -> Result<(), ConfigError> {
-        self.check_vouch(length)
     }
 }
 

@@ -75,7 +75,7 @@ impl<R: Register> Quorum<R> {
         let cx = &mut self.cx;
         let mut decides = false;
         if let Some(view) = cx.voting() {
-            let voters = &view.electorate.voters;
+            let voters = &view.voter_config.voters;
             let heard = voters
                 .iter()
                 .filter(|(id, name)| **id == cx.identity.storage || observations.trusts(id, name));
@@ -89,7 +89,7 @@ impl<R: Register> Quorum<R> {
     /// Whether this node may give a voucher for a heartbeat that it received at `receipt` (K2).
     pub(super) fn is_confirmed(&self, receipt: Moment) -> bool {
         let Some(store) = self.store() else { return true };
-        self.view().is_some_and(|view| store.may_vouch(receipt.plus(view.vouch_for.get())))
+        self.view().is_some_and(|view| store.may_vouch(receipt.plus(view.lease_length.get())))
     }
 
     /// Stops vouching for good, and records that in the store once all vouchers have expired (K5).

@@ -3,7 +3,7 @@
 use std::cell::OnceCell;
 use std::collections::{BTreeMap, BTreeSet};
 
-use super::rule::{ANSWER_INTERVALS, Heartbeats, History, MemberEvidence};
+use super::rule::{ANSWER_INTERVALS, ClusterIdItem, Heartbeats, MemberEvidence};
 use crate::core::context::Context;
 use crate::core::failure_detection::heartbeats::peer::Peer;
 use crate::core::failure_detection::known_cluster::KnownCluster;
@@ -34,7 +34,7 @@ impl<'a> EvidenceReader<'a> {
     }
 
     /// All evidence about a member whose record has this `history`.
-    pub(super) fn evidence(&self, key: Key, slot: &Slot, history: History) -> MemberEvidence {
+    pub(super) fn evidence(&self, key: Key, slot: &Slot, history: ClusterIdItem) -> MemberEvidence {
         let (known, peer) = (self.known, self.known.detection.peers().get(key));
         let is_unreachable = known.membership.is_unreachable(key);
         let accusers = self.accusers(key, slot);
@@ -60,7 +60,8 @@ impl<'a> EvidenceReader<'a> {
 
     /// How a member's incarnation has ended, by the voters' decision or else by its own record.
     fn end(&self, slot: &Slot) -> Option<Cause> {
-        let tombstone = self.known.view.and_then(|view| view.gone.get(&slot.record.identity.id));
+        let tombstone =
+            self.known.view.and_then(|view| view.tombstones.get(&slot.record.identity.id));
         let decided = tombstone.filter(|gone| slot.incarnation() <= gone.incarnation);
         let announced = (slot.record.status == Status::Left).then_some(Cause::Left);
         decided.map(|gone| gone.cause).or(announced)

@@ -6,14 +6,15 @@ use crate::core::types::health::Health;
 use crate::core::types::opinion::Opinion;
 use crate::core::types::view::Cause;
 
-/// For how long an answer counts, and how long one may take. A neighbour acknowledges a heartbeat at
-/// least this often. With the wait for the next tick, level and routing disagree for less than ten.
+/// For how long an answer counts, and how long one may take. A neighbour acknowledges a heartbeat
+/// at least this often. With the wait for the next tick, level and routing disagree for less than
+/// ten.
 pub(super) const ANSWER_INTERVALS: u32 = 8;
 
 /// All that this node has for and against one member.
 #[derive(Debug, Clone, Copy)]
 pub(super) struct MemberEvidence {
-    pub(super) history: History,
+    pub(super) history: ClusterIdItem,
     /// It has acknowledged a heartbeat lately, or is excused by the pause that it has announced.
     pub(super) acknowledges: bool,
     pub(super) probes: ProbeResults,
@@ -33,7 +34,7 @@ pub(super) struct MemberEvidence {
 
 /// What this node remembers about a member. The default is that of a member without a record.
 #[derive(Debug, Clone, Copy, Default)]
-pub(super) struct History {
+pub(super) struct ClusterIdItem {
     /// It has replied to a probe lately.
     pub(super) has_replied: bool,
     /// It has done so through other nodes, perhaps somewhat longer ago.
@@ -218,7 +219,7 @@ mod tests {
     /// A trusted neighbour, but for these facts.
     fn evidence(facts: &[Fact]) -> MemberEvidence {
         let mut evidence = MemberEvidence {
-            history: History::default(),
+            history: ClusterIdItem::default(),
             acknowledges: false,
             probes: ProbeResults {
                 is_partial: false,

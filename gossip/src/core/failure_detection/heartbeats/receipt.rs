@@ -14,7 +14,8 @@ use crate::core::types::quorum_status::QuorumStatus;
 use crate::core::types::time::Moment;
 use crate::wire::{Heartbeat, Minor, Pace};
 
-/// A heartbeat with a longer round trip may have been held on its way, and have outlived its sender.
+/// A heartbeat with a longer round trip may have been held on its way, and have outlived its
+/// sender.
 const TIMELY_INTERVALS: u32 = 3;
 /// Held heartbeats arrive in a burst. Those that keep coming for this long show a slow or one-way
 /// link instead.
@@ -91,7 +92,7 @@ impl Detection {
         let peer = &mut self.peers[at];
         peer.reads = reads;
         peer.acks.set_lag(beat.ack_lag);
-        peer.isolation.set_isolated(beat.standing == QuorumStatus::Isolated, cx.now.boot);
+        peer.isolation.set_isolated(beat.quorum_status == QuorumStatus::Isolated, cx.now.boot);
     }
 
     /// Records an acknowledgement and the round-trip time, less the hold time. Returns when the

@@ -36,7 +36,7 @@ impl Observer {
             interval: HeartbeatInterval::clamped(INTERVAL),
             ack: None,
             ack_lag: 0,
-            standing: QuorumStatus::Unvoted,
+            quorum_status: QuorumStatus::Unvoted,
             epoch: None,
             returning: false,
             voucher: None,

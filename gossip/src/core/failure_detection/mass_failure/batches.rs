@@ -4,7 +4,7 @@ use super::MassFailure;
 use crate::core::consensus::quorum::{Message, Quorum};
 use crate::core::context::{Context, Route};
 use crate::core::failure_detection::heartbeats::peer::Peers;
-use crate::wire::{self, Batch, Head, Item, More};
+use crate::wire::{self, Batch, Extension, Head, Item};
 
 /// The messages that wait until the quorum has no more output, by receiver.
 #[derive(Debug, Clone, Default)]
@@ -49,7 +49,7 @@ impl MassFailure {
                     batch.messages.extend(messages.next());
                 }
                 let head = Head::Quorum(Box::new(quorum.envelope(first)));
-                cx.send(addr, tag, &head, &[Item::More(More::Batch(batch))]);
+                cx.send(addr, tag, &head, &[Item::Extension(Extension::Batch(batch))]);
             }
         }
     }

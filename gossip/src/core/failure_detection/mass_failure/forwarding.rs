@@ -10,7 +10,7 @@ use crate::core::context::timers::Timer;
 use crate::core::failure_detection::heartbeats::peer::{Peer, Peers};
 use crate::core::types::identity::Key;
 use crate::core::types::opinion::Opinion;
-use crate::wire::{FailureReport, Head, Item, More};
+use crate::wire::{Extension, FailureReport, Head, Item};
 
 /// The neighbours get reports in so many groups, one group at each flush. That spreads them faster
 /// than the same datagrams all at once, because a report waits only for the next flush to make its
@@ -137,7 +137,7 @@ fn send(cx: &mut Context, peer: &Peer, due: &[Queued]) {
         }
     }
     for reports in reports.chunks(FailureReport::PER_DATAGRAM) {
-        let item = Item::More(More::FailureReports(reports.into()));
+        let item = Item::Extension(Extension::FailureReports(reports.into()));
         cx.send(peer.addr, peer.instance.tag(), &Head::Delta, &[item]);
     }
 }

@@ -30,7 +30,7 @@ use crate::core::context::{Context, Route};
 use crate::core::membership::members::Members;
 use crate::core::types::identity::{InstanceId, Key};
 use crate::core::types::record::Record;
-use crate::wire::{Frame, Head, Item, More, Tag};
+use crate::wire::{Extension, Frame, Head, Item, Tag};
 
 /// The nonce of a probe to which any reply will do, however old.
 pub(crate) const NO_NONCE: Tag = Tag(0);
@@ -98,7 +98,7 @@ impl Prober {
         nonce: Tag,
     ) {
         permit.charge(cx);
-        let request = Item::More(More::ReportRefusal);
+        let request = Item::Extension(Extension::ReportRefusal);
         cx.send(addr, tag, &Head::Probe { nonce, target }, &[request]);
     }
 }
@@ -121,7 +121,7 @@ impl Prober {
             Head::Pong { nonce, origin } if origin == cx.key => {
                 return Some(Reply { from: frame.from, nonce, relay: None });
             }
-            Head::Alive { nonce, life } => {
+            Head::Alive { nonce, instance_id: life } => {
                 return Some(Reply { from: life, nonce, relay: Some(sender) });
             }
             // This node is the relay.

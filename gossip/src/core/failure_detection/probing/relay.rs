@@ -12,7 +12,7 @@ use crate::core::context::{Context, Route, is_same_addr, route_to};
 use crate::core::membership::members::Members;
 use crate::core::types::identity::{InstanceId, Key};
 use crate::core::types::record::{Record, Status};
-use crate::wire::{Head, Item, More, Tag};
+use crate::wire::{Extension, Head, Item, Tag};
 
 /// The most relayed probes whose refusal can be reported. A reply takes one round trip, so far
 /// fewer are outstanding. Beyond this, the prober detects the crash by silence.
@@ -58,7 +58,7 @@ impl RelayedProbes {
 
         // A process that hands over to another closes its port during an announced pause, so its
         // refusal would mislead.
-        let reports_refusal = items.contains(&Item::More(More::ReportRefusal))
+        let reports_refusal = items.contains(&Item::Extension(Extension::ReportRefusal))
             && cx.config.icmp
             && target.status == Status::Running;
         if reports_refusal {
@@ -104,14 +104,14 @@ impl RelayedProbes {
     ) {
         let Some(slot) = members.listed(origin) else {
             if let Some((addr, prober)) = self.evicted.iter().find(|(_, id)| id.0 == origin.0) {
-                cx.send(*addr, prober.tag(), &Head::Alive { nonce, life: target }, &[]);
+                cx.send(*addr, prober.tag(), &Head::Alive { nonce, instance_id: target }, &[]);
             }
             return;
         };
         self.refusable.retain(|probe| probe.nonce != nonce);
         let (recorded, tag) = route_to(&slot.record);
         let addr = peers.addr_of(origin).unwrap_or(recorded);
-        cx.send(addr, tag, &Head::Alive { nonce, life: target }, &[]);
+        cx.send(addr, tag, &Head::Alive { nonce, instance_id: target }, &[]);
     }
 
     /// Ends the probes that a refusal concerns. Their probers are told, unless this link has
@@ -127,7 +127,12 @@ impl RelayedProbes {
             let is_refused = is_same_addr(probe.target, to) && sent >= probe.sent;
             if is_refused && is_believed {
                 let (addr, tag) = probe.prober;
-                cx.send(addr, tag, &Head::Delta, &[Item::More(More::ProbeRefused(probe.nonce))]);
+                cx.send(
+                    addr,
+                    tag,
+                    &Head::Delta,
+                    &[Item::Extension(Extension::ProbeRefused(probe.nonce))],
+                );
             }
             !is_refused
         });

@@ -7,7 +7,7 @@ use super::{Change, MEMBERS_MAX, ReachabilityTracker, Surroundings};
 use crate::core::context::route_to;
 use crate::core::membership::unreachable::Mark;
 use crate::core::types::identity::{InstanceId, Key};
-use crate::wire::{Head, Item, More, Reach, Reachability};
+use crate::wire::{Extension, Head, Item, Reach, Reachability};
 
 /// The most unreachable members in one report to the voters. About so many records without metadata
 /// fit in a datagram.
@@ -147,7 +147,7 @@ impl ReachabilityTracker {
 }
 
 fn report(mark: &Mark) -> Item {
-    Item::More(More::Reachability(Reachability {
+    Item::Extension(Extension::Reachability(Reachability {
         key: mark.key,
         incarnation: mark.incarnation,
         reach: Reach::Unreachable,

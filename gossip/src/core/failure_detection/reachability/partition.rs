@@ -2,8 +2,8 @@
 //! and others do not.
 //!
 //! Opinions cannot settle that, as each side accuses the other. So the node tests its links to all
-//! members. A crash or a clean partition starts no test, because nothing shows that the lost members
-//! run.
+//! members. A crash or a clean partition starts no test, because nothing shows that the lost
+//! members run.
 
 use std::collections::BTreeSet;
 
@@ -82,10 +82,10 @@ impl ReachabilityTracker {
             || is_told
             || self.partition.is_found
             || now < self.partition.has_cause_until;
-        // A lack of CPU time or bandwidth looks like bad links, and probes would add to it. So such a
-        // node tests slowly, unless it needs the result to return, and only if the partial partition
-        // is confirmed. Another node's notice does that for an overloaded one: on a lossy network,
-        // the partition itself can cause an overload that lasts for a minute.
+        // A lack of CPU time or bandwidth looks like bad links, and probes would add to it. So such
+        // a node tests slowly, unless it needs the result to return, and only if the partial
+        // partition is confirmed. Another node's notice does that for an overloaded one: on a lossy
+        // network, the partition itself can cause an overload that lasts for a minute.
         let is_starved = known.detection.local_health.is_starved();
         let lacks_capacity = (is_starved || cx.budget.is_overloaded()) && !is_out;
         let is_confirmed = self.is_settled() || (is_told && !is_starved);
@@ -309,7 +309,7 @@ impl ReachabilityTracker {
                 self.table.values().filter(|it| condition(it)).flat_map(|it| &it.record);
             *voter == cx.identity.storage || records.any(|record| record.identity.storage == *voter)
         };
-        known.view.is_none_or(|view| view.electorate.majority(counts))
+        known.view.is_none_or(|view| view.voter_config.majority(counts))
     }
 
     pub(super) fn is_many(&self, links: usize) -> bool {

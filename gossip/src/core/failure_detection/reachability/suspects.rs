@@ -56,7 +56,7 @@ impl ReachabilityTracker {
                     && !env.cx.budget.is_overloaded();
                 let intervals =
                     if is_stalled { STALLED_INTERVALS } else { VERDICT_TIMEOUT_INTERVALS };
-                view.vouch_for.get() + intervals * interval
+                view.lease_length.get() + intervals * interval
             }
             _ => CHECK_AFTER_INTERVALS * interval,
         };

@@ -20,7 +20,7 @@ use crate::wire::{Frame, Head, Minor};
 const NOW: Duration = Duration::ZERO;
 
 fn epoch(number: usize) -> Epoch {
-    std::iter::successors(Some(Epoch::GENESIS), |epoch| Some(epoch.next()))
+    std::iter::successors(Some(Epoch::FIRST), |epoch| Some(epoch.next()))
         .nth(number)
         .expect("endless")
 }
@@ -59,8 +59,8 @@ fn overflow_events(node: &mut Node) {
 #[test]
 fn the_end_of_an_incarnation_survives_lost_events() {
     let at = |number| Refusal::Incarnation { highest: incarnation(number) };
-    let floor = Refusal::BelowFloor { highest: incarnation(9) };
-    let rewound = Refusal::Rewound { highest: incarnation(3) };
+    let low_water_mark = Refusal::BelowLowWaterMark { highest: incarnation(9) };
+    let rewound = Refusal::RolledBack { highest: incarnation(3) };
     let seed = &["10.0.0.2:7000"][..];
     let evicted = RejoinReason::Evicted { epoch: None };
     for (seeds, reason, expected) in [
@@ -68,8 +68,8 @@ fn the_end_of_an_incarnation_survives_lost_events() {
         (&[], at(3), Some((3, evicted))),
         (&[], at(4), Some((4, RejoinReason::TooLow))),
         (seed, at(3), Some((3, RejoinReason::TooLow))),
-        (seed, floor, Some((9, RejoinReason::BelowFloor))),
-        (&[], rewound, Some((3, RejoinReason::Rewound))),
+        (seed, low_water_mark, Some((9, RejoinReason::BelowLowWaterMark))),
+        (&[], rewound, Some((3, RejoinReason::RolledBack))),
     ] {
         let mut node = node(seeds, None);
         assert_eq!(node.is_ready(), seeds.is_empty());
@@ -97,9 +97,13 @@ fn of_several_refusals_the_highest_says_what_to_exceed() {
 fn a_leaving_node_does_not_rejoin_and_reports_how_it_ended() {
     let mut node = node(&[], None);
     assert_eq!(node.end(), None);
-    refuse(&mut node, Refusal::Rewound { highest: incarnation(3) });
+    refuse(&mut node, Refusal::RolledBack { highest: incarnation(3) });
     node.leave(Now::from(NOW)).expect("runs");
-    assert_eq!(node.end(), Some(End::Left { acknowledged: 0, told: 0 }), "it has no neighbours");
+    assert_eq!(
+        node.end(),
+        Some(End::Left { acknowledged: 0, notified: 0 }),
+        "it has no neighbours"
+    );
     assert_eq!(node.must_rejoin(), None);
     assert!(node.is_rolled_back(), "the storage is still rolled back");
 }
@@ -125,7 +129,7 @@ fn an_outranked_incarnation_ends() {
         (2, other, this, None),
         (3, other, another, Some((3, RejoinReason::TooLow))),
         (7, other, another, Some((7, RejoinReason::TooLow))),
-        (7, other, this, Some((7, RejoinReason::Rewound))),
+        (7, other, this, Some((7, RejoinReason::RolledBack))),
     ] {
         let owner = node(&[], None).identity().clone();
         let view = owned(Identity { incarnation: incarnation(number), storage, boot, ..owner });
@@ -136,7 +140,7 @@ fn an_outranked_incarnation_ends() {
             assert_eq!(node.must_rejoin().map(|over| (over.highest.get(), over.why)), expected);
             assert_eq!(
                 node.is_rolled_back(),
-                expected.is_some_and(|(_, why)| why == RejoinReason::Rewound)
+                expected.is_some_and(|(_, why)| why == RejoinReason::RolledBack)
             );
         }
     }
@@ -187,12 +191,12 @@ fn view_with(gone: Option<u64>) -> View {
         assert!(voters.insert(StorageId([10 + number; 16]), name));
     }
     let mut view =
-        InitialVoters { voters, vouch_for: LeaseLength::clamped(Duration::from_secs(1)) }.view();
+        InitialVoters { voters, lease_length: LeaseLength::clamped(Duration::from_secs(1)) }.view();
     view.epoch = epoch(9);
     if let Some(number) = gone {
         let gone =
             Tombstone { incarnation: incarnation(number), cause: Cause::Dead, epoch: epoch(4) };
-        assert!(view.gone.insert(NodeId::new("n1").expect("a name"), gone));
+        assert!(view.tombstones.insert(NodeId::new("n1").expect("a name"), gone));
     }
     view
 }
@@ -215,7 +219,7 @@ fn a_node_that_is_dead_or_has_left_does_not_call_itself_healthy() {
         let own = identity(1).id;
         let mut view = view_with(None);
         let gone = Tombstone { incarnation: incarnation(3), cause, epoch: epoch(4) };
-        assert!(view.gone.insert(own.clone(), gone));
+        assert!(view.tombstones.insert(own.clone(), gone));
         let node = node(&[], Some(view));
         assert!(!node.member(&own).expect("it lists itself").takes_work());
         assert_eq!(node.member_health()[&own], wanted);

@@ -210,7 +210,7 @@ fn a_successor_uses_no_ballot_again_even_if_its_storage_has_none() {
     let first = propose(&mut cluster);
     let (handover, _) = cluster.hand_over(0);
     cluster.in_flight.clear();
-    cluster.hosts[0].disk.ballots = Default::default();
+    cluster.hosts[0].disk.acceptor = Default::default();
     cluster.take_over(0, handover);
     assert!(propose(&mut cluster) > first);
 }

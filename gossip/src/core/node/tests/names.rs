@@ -21,7 +21,8 @@ impl Cluster<Perfect> {
         let view = founded.map(|disk| {
             let mut voters = Voters::default();
             assert!(voters.insert(StorageId([disk; 16]), identity.id.clone()));
-            InitialVoters { voters, vouch_for: LeaseLength::clamped(Duration::from_secs(1)) }.view()
+            InitialVoters { voters, lease_length: LeaseLength::clamped(Duration::from_secs(1)) }
+                .view()
         });
         let seeds = (1..=3).filter(|&seed| seed != at).map(addr).collect();
         let setup = super::setup(Config::builder("names").full_mesh_max(8), identity, at, view);
@@ -132,13 +133,13 @@ fn two_clusters_stay_apart_even_if_a_node_knows_both() {
         net.events_at(3)
     );
     let genesis: Vec<ClusterId> =
-        net.nodes().filter_map(|node| node.quorum().view().map(|view| view.genesis)).collect();
+        net.nodes().filter_map(|node| node.quorum().view().map(|view| view.cluster_id)).collect();
     assert_eq!(genesis.len(), 3);
     for (at, other) in [(1, 1), (2, 0)] {
         let named = |event: &Event| {
             matches!(
                 event,
-                Event::Refused { reason: Refusal::OtherCluster { genesis: of }, .. }
+                Event::Refused { reason: Refusal::OtherCluster { cluster_id: of }, .. }
                     if *of == genesis[other]
             )
         };

@@ -86,14 +86,11 @@ fn an_evicted_node_is_introduced_only_in_a_later_incarnation() {
         let mut voters = Voters::default();
         assert!(voters.insert(StorageId([9; 16]), NodeId::new("v").expect("a name")));
         let mut view =
-            InitialVoters { voters, vouch_for: LeaseLength::clamped(Duration::from_secs(1)) }
+            InitialVoters { voters, lease_length: LeaseLength::clamped(Duration::from_secs(1)) }
                 .view();
-        let gone = Tombstone {
-            incarnation: Incarnation::FIRST,
-            cause: Cause::Dead,
-            epoch: Epoch::GENESIS,
-        };
-        assert!(view.gone.insert(record(7, 1).identity.id.clone(), gone));
+        let gone =
+            Tombstone { incarnation: Incarnation::FIRST, cause: Cause::Dead, epoch: Epoch::FIRST };
+        assert!(view.tombstones.insert(record(7, 1).identity.id.clone(), gone));
         setup.durable = Durable { view: Some(view.into()), ..Durable::default() };
         let mut node = Node::new(Now::from(NOW), setup);
         if all_at_once {

@@ -20,7 +20,7 @@ fn founders(count: u8) -> View {
     for number in 1..=count {
         assert!(voters.insert(identity(number).storage, identity(number).id));
     }
-    InitialVoters { voters, vouch_for: LeaseLength::clamped(Duration::from_secs(1)) }.view()
+    InitialVoters { voters, lease_length: LeaseLength::clamped(Duration::from_secs(1)) }.view()
 }
 
 /// Voter 1, which has stored this view.
@@ -95,8 +95,9 @@ impl Voter {
 
     /// The voter's reply to voter 2's observer poll about a subject.
     fn poll_reply(&mut self, subject: Subject) -> Option<Opinion> {
-        let message = Message::Inquire { question: 4, subject };
-        let envelope = Envelope { genesis: self.view.genesis, from: identity(2).storage, message };
+        let message = Message::ObserverPoll { question: 4, subject };
+        let envelope =
+            Envelope { cluster_id: self.view.cluster_id, from: identity(2).storage, message };
         let head = Head::Quorum(Box::new(envelope));
         let frame = Frame {
             from: identity(2).instance_id(),
@@ -106,7 +107,7 @@ impl Voter {
         };
         self.cluster[0].on_frame(addr(2), &frame, &[], 0);
         self.wait(Duration::from_millis(20)).into_iter().find_map(|message| match message {
-            Message::Testimony { question: 4, opinion, .. } => Some(opinion),
+            Message::ObserverReply { question: 4, opinion, .. } => Some(opinion),
             _ => None,
         })
     }
@@ -126,7 +127,7 @@ impl Voter {
     fn begins(&mut self, message: &Message, by: [u8; 2]) -> bool {
         for (author, by) in [2, 3].into_iter().zip(by) {
             let envelope = Envelope {
-                genesis: self.view.genesis,
+                cluster_id: self.view.cluster_id,
                 from: identity(author).storage,
                 message: message.clone(),
             };
@@ -169,7 +170,7 @@ fn an_answer_and_a_certificate_count_only_from_their_author() {
         let mut voter = Voter::new();
         let asked =
             voter.wait(Duration::from_millis(200)).into_iter().find_map(|message| match message {
-                Message::Ask { question, subject: of } if of == subject => Some(question),
+                Message::Query { question, subject: of } if of == subject => Some(question),
                 _ => None,
             });
         let (question, subject) =

@@ -108,18 +108,18 @@ pub enum Delta {
     Leave(Subject),
     /// Enters a joint configuration with these next voters. A lease then needs a majority of both
     /// the current and the next voters.
-    #[doc(alias = "EnterJoint")]
-    Seal(Voters),
+    #[serde(rename = "Seal")]
+    EnterJoint(Voters),
     /// Aborts the joint configuration. The current voters remain.
-    #[doc(alias = "AbortJoint")]
-    Unseal,
+    #[serde(rename = "Unseal")]
+    AbortJoint,
     /// Completes the joint configuration: the next voters replace the current ones.
-    #[doc(alias = "LeaveJoint")]
-    Change,
+    #[serde(rename = "Change")]
+    LeaveJoint,
     /// Sets the lease length for new vouchers. If the value carries a higher cluster version than
     /// the view's, it raises the cluster version instead, and the length is unchanged.
-    #[doc(alias = "SetLeaseLength")]
-    SetVouch(LeaseLength),
+    #[serde(rename = "SetVouch")]
+    SetLeaseLength(LeaseLength),
 }
 
 impl Delta {
@@ -127,7 +127,7 @@ impl Delta {
     /// ([`View::cluster_version`](super::View::cluster_version)).
     pub(crate) fn cluster_version(&self) -> Minor {
         match self {
-            Self::SetVouch(length) => length.cluster_version(),
+            Self::SetLeaseLength(length) => length.cluster_version(),
             _ => Minor::FIRST,
         }
     }
@@ -154,9 +154,11 @@ mod tests {
 
     #[test]
     fn a_delta_takes_as_many_subjects_as_its_version_and_a_datagram_allow() {
-        for (version, width, count) in
-            [(Minor::FIRST, 4, 8), (Minor::LEVEL, 4, 64), (Minor::LEVEL, 64, 13)]
-        {
+        for (version, width, count) in [
+            (Minor::FIRST, 4, 8),
+            (Minor::CLUSTER_VERSION, 4, 64),
+            (Minor::CLUSTER_VERSION, 64, 13),
+        ] {
             let subject = |number| Subject {
                 id: NodeId::new(format!("{number:0width$}")).expect("a name"),
                 incarnation: Incarnation::MAX,

@@ -15,8 +15,7 @@ pub struct Epoch(u64);
 
 impl Epoch {
     /// The epoch of the first view.
-    #[doc(alias = "FIRST")]
-    pub const GENESIS: Self = Self(0);
+    pub const FIRST: Self = Self(0);
     /// The largest epoch that a node accepts. It is far above the Unix time in milliseconds, to
     /// which a takeover jumps, and far below where arithmetic on epochs could overflow.
     pub const MAX: Self = Self(1 << 48);
@@ -91,7 +90,7 @@ impl std::str::FromStr for ClusterId {
         let is_well_formed = text.len() == 16 && text.bytes().all(|byte| byte.is_ascii_hexdigit());
         match u64::from_str_radix(text, 16) {
             Ok(number) if is_well_formed => Ok(Self(number)),
-            _ => Err(IdError::History { text: text.chars().take(40).collect() }),
+            _ => Err(IdError::ClusterIdItem { text: text.chars().take(40).collect() }),
         }
     }
 }

@@ -14,13 +14,12 @@ use crate::hash;
 /// Names alone are not enough: after one node's storage was wiped, a majority of the names could
 /// bootstrap a second cluster.
 #[derive(Debug, Clone, PartialEq, Eq, Hash, Serialize, Deserialize)]
-#[doc(alias = "bootstrap")]
 pub struct InitialVoters {
     /// The voters.
     pub voters: Voters,
     /// The lease length.
-    #[doc(alias = "lease_length")]
-    pub vouch_for: LeaseLength,
+    #[serde(rename = "vouch_for")]
+    pub lease_length: LeaseLength,
 }
 
 impl InitialVoters {
@@ -31,7 +30,7 @@ impl InitialVoters {
 
     /// The first view of the cluster.
     pub fn view(&self) -> View {
-        View::genesis(self.id(), self.voters.clone(), self.vouch_for)
+        View::first(self.id(), self.voters.clone(), self.lease_length)
     }
 
     /// The names of the initial voters, ordered by storage id.

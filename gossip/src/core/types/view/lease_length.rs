@@ -132,7 +132,7 @@ mod tests {
     fn version_0_encodes_as_a_plain_length_and_higher_versions_are_distinguishable() {
         let second = LeaseLength::clamped(Duration::from_secs(1));
         assert_eq!(pack(&second), pack(&1000_u32));
-        let raised = second.at(Minor::LEVEL);
+        let raised = second.at(Minor::CLUSTER_VERSION);
         assert_eq!(pack(&raised), pack(&(1000 | 2_u32 << 24)));
         assert!(
             LeaseLength::try_from(1000 | 1 << 24).is_err(),
@@ -140,7 +140,10 @@ mod tests {
         );
 
         let read: LeaseLength = unpack(&pack(&raised)).expect("it is read");
-        assert_eq!((read, read.cluster_version(), u32::from(read)), (second, Minor::LEVEL, 1000));
+        assert_eq!(
+            (read, read.cluster_version(), u32::from(read)),
+            (second, Minor::CLUSTER_VERSION, 1000)
+        );
         for wrong in [0_u32, 49, 600_001, 1 << 24, 1000 | 16 << 24] {
             assert!(unpack::<LeaseLength>(&pack(&wrong)).is_err(), "{wrong:#x}");
         }

@@ -22,6 +22,7 @@ pub use epoch::{ClusterId, Epoch};
 pub use initial_voters::InitialVoters;
 pub use lease_length::LeaseLength;
 pub use state::{
-    Cause, GONE_MAX, Grant, Inapplicable, LEASES_MAX, SUSPENDED_MAX, Suspension, Tombstone, View,
+    Cause, Grant, Inapplicable, LEASES_MAX, SUSPENDED_MAX, Suspension, TOMBSTONES_MAX, Tombstone,
+    View,
 };
 pub use voters::{Names, VOTERS_MAX, VoterConfig, Voters, majority};

@@ -17,14 +17,14 @@ use crate::hash;
 /// The maximum number of suspensions in a view.
 ///
 /// With fewer, a backlog of suspects needs more decisions. All of them can be evicted at once, so
-/// they must stay below half of [`GONE_MAX`] (M3).
+/// they must stay below half of [`TOMBSTONES_MAX`] (M3).
 pub const SUSPENDED_MAX: usize = 64;
 /// The maximum number of tombstones in a view. Beyond it, an old one is dropped and the low-water
-/// mark ([`View::floor`]) rises.
+/// mark ([`View::low_water_mark`]) rises.
 ///
 /// With fewer, members that were away briefly would miss tombstones. With more, every view costs
 /// more to copy, hash and write.
-pub const GONE_MAX: usize = 512;
+pub const TOMBSTONES_MAX: usize = 512;
 /// The maximum number of leases in a view.
 ///
 /// Every decision writes the whole view, and the largest view must fit in a snapshot.
@@ -77,22 +77,22 @@ pub struct View {
     /// The number of the view.
     pub epoch: Epoch,
     /// The cluster id.
-    #[doc(alias = "cluster_id")]
-    pub genesis: ClusterId,
+    #[serde(rename = "genesis")]
+    pub cluster_id: ClusterId,
     /// The voter configuration, which decides the next view.
-    #[doc(alias = "voter_config")]
-    pub electorate: VoterConfig,
+    #[serde(rename = "electorate")]
+    pub voter_config: VoterConfig,
     /// The lease length for new vouchers. It also carries the cluster version
     /// ([`cluster_version`](Self::cluster_version)).
-    #[doc(alias = "lease_length")]
-    pub vouch_for: LeaseLength,
+    #[serde(rename = "vouch_for")]
+    pub lease_length: LeaseLength,
     /// The tombstones of nodes that were evicted or have left.
-    #[doc(alias = "tombstones")]
-    pub gone: Table<NodeId, Tombstone, GONE_MAX>,
+    #[serde(rename = "gone")]
+    pub tombstones: Table<NodeId, Tombstone, TOMBSTONES_MAX>,
     /// The low-water mark: at least the highest incarnation dropped from `gone`. An unknown node
     /// must join above it.
-    #[doc(alias = "low_water_mark")]
-    pub floor: Option<Incarnation>,
+    #[serde(rename = "floor")]
+    pub low_water_mark: Option<Incarnation>,
     /// The suspended nodes, for which voters do not vouch.
     pub suspended: Table<NodeId, Suspension, SUSPENDED_MAX>,
     /// The holder of each lease.
@@ -110,29 +110,26 @@ pub enum Inapplicable {
     /// Another node holds the lease.
     Held,
     /// An earlier incarnation of the leaving node still owns a lease.
-    #[doc(alias = "EarlierIncarnation")]
-    EarlierLife,
+    EarlierIncarnation,
     /// A voter cannot leave before it is replaced.
-    Votes,
+    Voter,
     /// The view's table for this kind of entry is full, or the delta has more subjects than the
     /// cluster version allows.
     Full,
     /// The configuration is joint, so the cluster version cannot be raised.
-    #[doc(alias = "Joint")]
-    Sealed,
+    Joint,
 }
 
 impl View {
     /// Creates the first view of a cluster.
-    #[doc(alias = "first")]
-    pub fn genesis(id: ClusterId, voters: Voters, lease_length: LeaseLength) -> Self {
+    pub fn first(id: ClusterId, voters: Voters, lease_length: LeaseLength) -> Self {
         Self {
-            epoch: Epoch::GENESIS,
-            genesis: id,
-            electorate: VoterConfig { since: Epoch::GENESIS, voters, next: None },
-            vouch_for: lease_length,
-            gone: Table::default(),
-            floor: None,
+            epoch: Epoch::FIRST,
+            cluster_id: id,
+            voter_config: VoterConfig { since: Epoch::FIRST, voters, next: None },
+            lease_length,
+            tombstones: Table::default(),
+            low_water_mark: None,
             suspended: Table::default(),
             leases: Table::default(),
         }
@@ -141,7 +138,7 @@ impl View {
     /// Whether a decision made at the epoch `decided` is new to a node whose previous view was
     /// `before`.
     pub(crate) fn is_new_since(&self, decided: Epoch, before: Option<&Self>) -> bool {
-        before.is_none_or(|before| before.genesis != self.genesis || decided > before.epoch)
+        before.is_none_or(|before| before.cluster_id != self.cluster_id || decided > before.epoch)
     }
 
     /// The cluster version: the minor version of the wire format that the voters have agreed to
@@ -150,14 +147,13 @@ impl View {
     /// At version 0, views are encoded as in release 0.1.0. Anything that a later release adds to
     /// them needs a higher version.
     pub fn cluster_version(&self) -> Minor {
-        self.vouch_for.cluster_version()
+        self.lease_length.cluster_version()
     }
 
     /// Whether a tombstone covers this incarnation of a node. A tombstone also covers all earlier
     /// incarnations.
-    #[doc(alias = "has_tombstone")]
-    pub fn is_gone(&self, id: &NodeId, incarnation: Incarnation) -> bool {
-        self.gone.get(id).is_some_and(|gone| incarnation <= gone.incarnation)
+    pub fn has_tombstone(&self, id: &NodeId, incarnation: Incarnation) -> bool {
+        self.tombstones.get(id).is_some_and(|gone| incarnation <= gone.incarnation)
     }
 
     /// The suspension that covers this incarnation of a node, if any.
@@ -169,7 +165,7 @@ impl View {
     /// Whether this incarnation is neither suspended nor covered by a tombstone. Only then may it
     /// be granted a lease, or get vouchers from a voter that has stored this view.
     pub fn is_good(&self, id: &NodeId, incarnation: Incarnation) -> bool {
-        !self.is_gone(id, incarnation) && self.suspension(id, incarnation).is_none()
+        !self.has_tombstone(id, incarnation) && self.suspension(id, incarnation).is_none()
     }
 
     /// The highest incarnation of the same name that owns a lease, unless that is `node` itself or
@@ -211,20 +207,23 @@ impl View {
             Delta::Acquire { lease, owner, request } => next.grant(lease, owner, *request)?,
             Delta::Release { lease, owner, token } => next.release(lease, owner, *token)?,
             Delta::Leave(subject) => next.leave(subject)?,
-            Delta::Seal(voters) => next.enter_joint(voters)?,
-            Delta::Unseal => next.leave_joint(false)?,
-            Delta::Change => next.leave_joint(true)?,
-            Delta::SetVouch(length) => next.set_length_or_version(*length)?,
+            Delta::EnterJoint(voters) => next.enter_joint(voters)?,
+            Delta::AbortJoint => next.leave_joint(false)?,
+            Delta::LeaveJoint => next.leave_joint(true)?,
+            Delta::SetLeaseLength(length) => next.set_length_or_version(*length)?,
         }
         debug_assert!(
-            next.epoch == self.epoch.next() && next.genesis == self.genesis,
+            next.epoch == self.epoch.next() && next.cluster_id == self.cluster_id,
             "a view has the next epoch and the same cluster id as its predecessor (S1)"
         );
         debug_assert!(
             next.cluster_version() >= self.cluster_version(),
             "the cluster version never decreases (section 18)"
         );
-        debug_assert!(next.floor >= self.floor, "the low-water mark never decreases (S2)");
+        debug_assert!(
+            next.low_water_mark >= self.low_water_mark,
+            "the low-water mark never decreases (S2)"
+        );
         debug_assert!(
             match delta {
                 Delta::Acquire { lease, .. } =>
@@ -274,12 +273,12 @@ impl View {
 
     fn leave(&mut self, subject: &Subject) -> Result<(), Inapplicable> {
         let Subject { id, incarnation } = subject;
-        if self.is_gone(id, *incarnation) {
+        if self.has_tombstone(id, *incarnation) {
             return Err(Inapplicable::Moot);
         }
         let votes = |voters: &Voters| voters.iter().any(|(_, name)| name == id);
-        if votes(&self.electorate.voters) || self.electorate.next.as_ref().is_some_and(votes) {
-            return Err(Inapplicable::Votes);
+        if votes(&self.voter_config.voters) || self.voter_config.next.as_ref().is_some_and(votes) {
+            return Err(Inapplicable::Voter);
         }
         // The tombstone would free that lease, whose handle may still be valid. Only an eviction
         // proves that it is not (S5).
@@ -288,7 +287,7 @@ impl View {
             .iter()
             .any(|(_, Grant { owner, .. })| owner.id == *id && owner.incarnation < *incarnation)
         {
-            return Err(Inapplicable::EarlierLife);
+            return Err(Inapplicable::EarlierIncarnation);
         }
         self.add_tombstone(id, *incarnation, Cause::Left);
         Ok(())
@@ -302,18 +301,15 @@ impl View {
         }
         self.leases
             .retain(|_, grant| grant.owner.id != *id || grant.owner.incarnation > incarnation);
-        if self.gone.is_full() && !self.gone.contains(id) {
+        if self.tombstones.is_full() && !self.tombstones.contains(id) {
             self.drop_old_tombstone();
         }
         let tombstone = Tombstone { incarnation, cause, epoch: self.epoch };
-        let fits = self.gone.insert(id.clone(), tombstone);
+        let fits = self.tombstones.insert(id.clone(), tombstone);
         debug_assert!(fits, "a tombstone was dropped to make room");
         debug_assert!(
-            !self
-                .leases
-                .iter()
-                .any(|(_, Grant { owner, .. })| owner.id == *id
-                    && self.is_gone(id, owner.incarnation)),
+            !self.leases.iter().any(|(_, Grant { owner, .. })| owner.id == *id
+                && self.has_tombstone(id, owner.incarnation)),
             "a tombstone frees all leases of the incarnations that it covers (S5)"
         );
     }
@@ -327,7 +323,7 @@ impl View {
     /// otherwise list that node as alive again.
     fn drop_old_tombstone(&mut self) {
         let mut by_age: Vec<_> =
-            self.gone.iter().map(|(id, gone)| (gone.epoch, gone.incarnation, id)).collect();
+            self.tombstones.iter().map(|(id, gone)| (gone.epoch, gone.incarnation, id)).collect();
         // Partition instead of sorting: only the half matters, and once the table is full this runs
         // for every eviction.
         let last = by_age.len().div_ceil(2).saturating_sub(1);
@@ -339,31 +335,33 @@ impl View {
         let lowest = older.min_by_key(|(epoch, incarnation, id)| (*incarnation, *epoch, *id));
         let Some(&(_, incarnation, id)) = lowest else { return };
         let id = id.clone();
-        self.gone.remove(&id);
-        self.floor = self.floor.map(Incarnation::next).max(Some(incarnation));
+        self.tombstones.remove(&id);
+        self.low_water_mark = self.low_water_mark.map(Incarnation::next).max(Some(incarnation));
         debug_assert!(
-            self.floor >= Some(incarnation),
+            self.low_water_mark >= Some(incarnation),
             "the low-water mark covers every dropped tombstone (S2)"
         );
     }
 
     fn enter_joint(&mut self, voters: &Voters) -> Result<(), Inapplicable> {
-        if self.electorate.next.is_some() || *voters == self.electorate.voters || voters.is_empty()
+        if self.voter_config.next.is_some()
+            || *voters == self.voter_config.voters
+            || voters.is_empty()
         {
             return Err(Inapplicable::Moot);
         }
-        self.electorate.since = self.epoch;
-        self.electorate.next = Some(voters.clone());
+        self.voter_config.since = self.epoch;
+        self.voter_config.next = Some(voters.clone());
         Ok(())
     }
 
     fn leave_joint(&mut self, commit: bool) -> Result<(), Inapplicable> {
-        let next = self.electorate.next.take().ok_or(Inapplicable::Moot)?;
+        let next = self.voter_config.next.take().ok_or(Inapplicable::Moot)?;
         // An abort also begins a new configuration, so that requests and reports about the joint
         // one become stale.
-        self.electorate.since = self.epoch;
+        self.voter_config.since = self.epoch;
         if commit {
-            self.electorate.voters = next;
+            self.voter_config.voters = next;
         }
         Ok(())
     }
@@ -372,13 +370,13 @@ impl View {
     /// cannot undo a change of the length.
     fn set_length_or_version(&mut self, wanted: LeaseLength) -> Result<(), Inapplicable> {
         let version = self.cluster_version();
-        self.vouch_for = match wanted.cluster_version() {
+        self.lease_length = match wanted.cluster_version() {
             // Only the current voters were checked for their support of the version.
-            higher if higher > version && self.electorate.next.is_some() => {
-                return Err(Inapplicable::Sealed);
+            higher if higher > version && self.voter_config.next.is_some() => {
+                return Err(Inapplicable::Joint);
             }
-            higher if higher > version => self.vouch_for.at(higher),
-            Minor::FIRST if wanted != self.vouch_for => wanted.at(version),
+            higher if higher > version => self.lease_length.at(higher),
+            Minor::FIRST if wanted != self.lease_length => wanted.at(version),
             _ => return Err(Inapplicable::Moot),
         };
         Ok(())

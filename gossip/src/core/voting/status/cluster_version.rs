@@ -36,7 +36,7 @@ pub struct ClusterVersion {
 impl ClusterVersion {
     pub(crate) fn of(view: &View, membership: &Membership) -> Self {
         let decided = view.cluster_version();
-        let next = (Minor::LEVEL > decided).then_some(Minor::LEVEL);
+        let next = (Minor::CLUSTER_VERSION > decided).then_some(Minor::CLUSTER_VERSION);
         let wanted = next.unwrap_or(decided);
         let mut behind: Vec<NodeId> = absent_voters(view, membership).cloned().collect();
         for (_, slot) in membership.members.iter() {
@@ -62,10 +62,10 @@ fn absent_voters<'a>(
     membership: &'a Membership,
 ) -> impl Iterator<Item = &'a NodeId> {
     let voters = view
-        .electorate
+        .voter_config
         .voters
         .iter()
-        .chain(view.electorate.next.iter().flat_map(|next| next.iter()));
+        .chain(view.voter_config.next.iter().flat_map(|next| next.iter()));
     voters
         .filter(|(storage, name)| !membership.runs_from(name.key(), **storage))
         .map(|(_, name)| name)
@@ -74,7 +74,7 @@ fn absent_voters<'a>(
 /// The highest cluster version that all voters support, if they are all present and it is above the
 /// view's.
 pub(crate) fn supported_by_voters(view: &View, membership: &Membership) -> Option<Minor> {
-    let voters = view.electorate.voters.iter().map(|(_, name)| membership.members.of(name.key()));
+    let voters = view.voter_config.voters.iter().map(|(_, name)| membership.members.of(name.key()));
     supported(view, membership, voters)
 }
 
@@ -83,7 +83,7 @@ fn supported<'a>(
     membership: &Membership,
     by: impl Iterator<Item = Option<&'a Slot>>,
 ) -> Option<Minor> {
-    let mut version = Minor::LEVEL;
+    let mut version = Minor::CLUSTER_VERSION;
     for slot in by {
         // A node that is not a reachable member may run any release.
         version = version
@@ -121,14 +121,17 @@ impl VersionUpgrade {
         }
         let now = cx.now.boot;
         let after = cx.config.raise_after;
-        if view.cluster_version() >= Minor::LEVEL || after == Duration::MAX || now < self.check_at {
+        if view.cluster_version() >= Minor::CLUSTER_VERSION
+            || after == Duration::MAX
+            || now < self.check_at
+        {
             return None;
         }
         self.check_at = now + after / CHECKS_PER_WAIT;
         let members = membership.members.iter().map(|(_, slot)| Some(slot));
         // The wait starts again after a reconfiguration, and whenever the supported version
         // changes.
-        if view.electorate.next.is_none()
+        if view.voter_config.next.is_none()
             && let Some(version) = supported(view, membership, members)
         {
             let since = match self.supported_since {

@@ -73,7 +73,7 @@ impl VoterMonitor {
         let changed = match self.reported {
             Some(reported) => reported != current,
             // A cluster that has been healthy from the start needs no event.
-            None => current.conditions != [VoterCondition::Well; VOTERS_MAX],
+            None => current.conditions != [VoterCondition::Healthy; VOTERS_MAX],
         };
         if !changed {
             self.pending = None;
@@ -105,10 +105,10 @@ impl VoterMonitor {
         membership: &Membership,
     ) -> Option<Names> {
         let reported =
-            self.reported.filter(|reported| reported.voter_config == view.electorate.since)?;
+            self.reported.filter(|reported| reported.voter_config == view.voter_config.since)?;
         let votes = reported.votes(view);
         let mut healthy =
-            votes.voters.iter().filter(|(_, condition)| *condition == VoterCondition::Well);
+            votes.voters.iter().filter(|(_, condition)| *condition == VoterCondition::Healthy);
         let rank = healthy.position(|(id, _)| *id == cx.identity.id)?;
         let turn = self.reported_at + rank as u32 * TURN_INTERVALS * cx.config.interval;
         if cx.now.boot < turn
@@ -187,12 +187,12 @@ pub(crate) struct HealthSources<'a> {
 
 impl HealthSources<'_> {
     fn conditions(&self, cx: &Context, view: &View) -> VoterConditions {
-        let mut conditions = [VoterCondition::Well; VOTERS_MAX];
-        let voters = view.electorate.voters.iter().enumerate();
+        let mut conditions = [VoterCondition::Healthy; VOTERS_MAX];
+        let voters = view.voter_config.voters.iter().enumerate();
         for (slot, (at, (storage, name))) in conditions.iter_mut().zip(voters) {
             *slot = self.condition(cx, view, storage, name, self.in_touch.has(at));
         }
-        VoterConditions { voter_config: view.electorate.since, conditions }
+        VoterConditions { voter_config: view.voter_config.since, conditions }
     }
 
     pub(crate) fn votes(&self, cx: &Context, view: &View) -> VoterHealth {
@@ -211,7 +211,7 @@ impl HealthSources<'_> {
             return if self.quorum.storage_failed() {
                 VoterCondition::DiskFailed
             } else {
-                VoterCondition::Well
+                VoterCondition::Healthy
             };
         }
         let key = name.key();
@@ -234,7 +234,7 @@ impl HealthSources<'_> {
         }
         let missing = self.quorum.missing_voucher(storage);
         if missing.is_none() || !self.requires_vouchers {
-            return VoterCondition::Well;
+            return VoterCondition::Healthy;
         }
         let withholds = missing == Some(MissingVoucher::Overdue) && self.answers(cx, view, key);
         // A voter that answers but gives no vouchers probably has a failed disk, unless others
@@ -251,7 +251,7 @@ impl HealthSources<'_> {
     fn answers(&self, cx: &Context, view: &View, key: Key) -> bool {
         let Some(peer) = self.detection.peers().get(key) else { return false };
         // A voucher that came with the acknowledgement of such a heartbeat would still be valid.
-        let is_recent = |sent| cx.now.boot < sent + view.vouch_for.get() / 2;
+        let is_recent = |sent| cx.now.boot < sent + view.lease_length.get() / 2;
         self.detection.answered(peer, cx.config.interval).is_some_and(is_recent)
             && peer.notes.views.stored() <= Some(view.epoch)
     }
@@ -259,9 +259,9 @@ impl HealthSources<'_> {
 
 impl VoterConditions {
     fn votes(&self, view: &View) -> VoterHealth {
-        let names = view.electorate.voters.iter().map(|(_, name)| name.clone());
+        let names = view.voter_config.voters.iter().map(|(_, name)| name.clone());
         let mut voters: Vec<_> = names.zip(self.conditions).collect();
         voters.sort_unstable_by(|(a, _), (b, _)| a.cmp(b));
-        VoterHealth { genesis: view.genesis, voters }
+        VoterHealth { cluster_id: view.cluster_id, voters }
     }
 }

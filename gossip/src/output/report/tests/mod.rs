@@ -44,7 +44,7 @@ fn what_the_library_says_is_written_as_released() {
     for event in samples::events() {
         check(&|message| Report::of(&own, &event, |_| message.to_owned()).expect("has a line"));
     }
-    check(&|_| standing(Some(Epoch::GENESIS.next()), StorageState::Good));
+    check(&|_| standing(Some(Epoch::FIRST.next()), StorageState::Good));
     check(&|_| standing(None, StorageState::Failed));
     check(&|_| standing(None, StorageState::None));
     check(&|_| Report::members(&samples::members()));
@@ -134,7 +134,7 @@ fn what_is_said_about_the_store_is_written_as_documented() {
             "state_not_handed_over",
             json!({ "version": 7 }),
         ),
-        (Event::TakenOver { epoch: Epoch::GENESIS }, "taken_over", json!({ "epoch": 0 })),
+        (Event::TakenOver { epoch: Epoch::FIRST }, "taken_over", json!({ "epoch": 0 })),
     ] {
         let line = written(Report::of(&id("n1"), &event, |_| String::new()).expect("has a line"));
         let Value::Object(mut said) = serde_json::from_str(&line).expect("JSON") else {
@@ -215,7 +215,7 @@ fn what_queries_return_is_written_as_in_a_line() {
         let line = written(&Report::suspicions(std::slice::from_ref(&held)));
         assert_eq!(written(&held), line["suspicions"][0]);
     }
-    assert_eq!(written(&crate::Verdict::Dead { epoch: Epoch::GENESIS }), "dead");
+    assert_eq!(written(&crate::Verdict::Dead { epoch: Epoch::FIRST }), "dead");
     assert_eq!(written(&samples::counters())["paused_us"], 14);
 }
 

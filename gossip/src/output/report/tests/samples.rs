@@ -53,7 +53,7 @@ pub(super) fn view() -> View {
     };
     let founders = InitialVoters {
         voters: voters(&[(1, "n2"), (2, "n1")]),
-        vouch_for: LeaseLength::clamped(Duration::from_secs(1)),
+        lease_length: LeaseLength::clamped(Duration::from_secs(1)),
     };
     let owner = Identity {
         id: id("n1"),
@@ -67,7 +67,7 @@ pub(super) fn view() -> View {
         Delta::Acquire { lease: id("db"), owner, request: 1 },
         Delta::Suspend(of("n4")),
         Delta::Leave(Subject { id: id("n5"), incarnation: Incarnation::FIRST }),
-        Delta::Seal(voters(&[(2, "n1")])),
+        Delta::EnterJoint(voters(&[(2, "n1")])),
     ];
     deltas
         .iter()
@@ -76,7 +76,7 @@ pub(super) fn view() -> View {
 
 /// The events from which the released lines were written, in their order.
 pub(super) fn events() -> Vec<Event> {
-    let (n2, incarnation, epoch) = (id("n2"), instance(3), Epoch::GENESIS.next());
+    let (n2, incarnation, epoch) = (id("n2"), instance(3), Epoch::FIRST.next());
     let second = Duration::from_secs(1);
     let mut events = vec![
         Event::Joined { id: id("n2"), incarnation, addr: addr(7002) },
@@ -121,8 +121,8 @@ pub(super) fn events() -> Vec<Event> {
         Refusal::Incarnation { highest },
         Refusal::NameConflict,
         Refusal::Full,
-        Refusal::Rewound { highest },
-        Refusal::BelowFloor { highest },
+        Refusal::RolledBack { highest },
+        Refusal::BelowLowWaterMark { highest },
     ];
     events.extend(refusals.map(|reason| Event::Refused { by: addr(7003), reason }));
     let verdicts = [
@@ -153,7 +153,7 @@ pub(super) fn events() -> Vec<Event> {
         token: None,
         state: LeaseState::Denied(Denial::Full),
     });
-    let denials = [Denial::Full, Denial::EarlierLife, Denial::Voters, Denial::Unchanged];
+    let denials = [Denial::Full, Denial::EarlierIncarnation, Denial::Voters, Denial::Unchanged];
     events.extend(denials.map(|reason| Event::RequestDenied { reason }));
     let differ = |theirs: &[&str], their_lease| Event::FoundersDiffer {
         by: StorageId([0xa1; 16]),
@@ -190,7 +190,7 @@ pub(super) fn members() -> Vec<Member> {
         Member { record: Arc::new(record), opinion, accusers, link: None, verdict }
     };
     let pausing = Status::Pausing { max: Pause::clamped(Duration::from_secs(30)) };
-    let epoch = Epoch::GENESIS.next();
+    let epoch = Epoch::FIRST.next();
     vec![
         member("n3", pausing, Some(Opinion::Suspect), 2, Verdict::Dead { epoch }),
         member("n1", Status::Running, None, 0, Verdict::Alive),
@@ -235,10 +235,10 @@ pub(super) fn counters() -> Counters {
 
 pub(super) fn ends() -> Vec<StopReason> {
     vec![
-        StopReason::Left { acknowledged: 2, told: 3 },
+        StopReason::Left { acknowledged: 2, notified: 3 },
         StopReason::Shutdown,
         StopReason::Superseded { incarnation: instance(5) },
-        StopReason::Evicted { epoch: Some(Epoch::GENESIS.next()) },
+        StopReason::Evicted { epoch: Some(Epoch::FIRST.next()) },
     ]
 }
 
@@ -254,7 +254,7 @@ macro_rules! one_of_each {
 
 /// One event of each variant.
 pub(super) fn every_event() -> Vec<Event> {
-    let (incarnation, epoch, length) = (instance(3), Epoch::GENESIS.next(), Duration::from_secs(1));
+    let (incarnation, epoch, length) = (instance(3), Epoch::FIRST.next(), Duration::from_secs(1));
     let (view, addr) = (Arc::new(view()), addr(7002));
     let voters = vec![(id("n2"), VoterCondition::Silent)];
     one_of_each![
@@ -296,12 +296,12 @@ pub(super) fn every_event() -> Vec<Event> {
         Standing { standing: QuorumStatus::InQuorum, epoch },
         Lease { lease: id("db"), token: Some(epoch), state: LeaseState::Granted },
         LeaseSafe { lease: id("db"), token: epoch },
-        Votes { votes: Arc::new(VoterHealth { genesis: view.genesis, voters }) },
+        Votes { votes: Arc::new(VoterHealth { cluster_id: view.cluster_id, voters }) },
         HistoryAbandoned { view: view.clone() },
         KeyUnknown { from: addr, entry: Entry::Plain },
         VotersAwaited { names: vec![id("n2")] },
         HistoryAwaited,
-        DuplicateCluster { genesis: view.genesis },
+        DuplicateCluster { genesis: view.cluster_id },
         Outdated { id: id("n2"), reads: Minor::OURS },
         FoundersMissing { names: vec![id("n2")] },
         FoundersDiffer {

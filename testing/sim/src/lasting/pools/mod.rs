@@ -342,6 +342,6 @@ impl<'a, 'b> Stage<'a, 'b> {
     fn decides_alone(&self, hosts: &[usize]) -> bool {
         let world = &self.run.world;
         let is_theirs = |disk: &_| hosts.iter().any(|&host| world.hosts[host].disk == *disk);
-        world.view(hosts[0]).is_some_and(|view| view.electorate.majority(is_theirs))
+        world.view(hosts[0]).is_some_and(|view| view.voter_config.majority(is_theirs))
     }
 }

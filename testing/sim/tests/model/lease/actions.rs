@@ -112,7 +112,7 @@ impl Model for Leases {
                 if self.scope.mutant == Some(Mutant::SelfUnrecorded) {
                     let view = it.quorum.view()?.clone();
                     self.act(s, host, |quorum| {
-                        quorum.handle_voucher(own, Epoch::GENESIS, view.vouch_for, now);
+                        quorum.handle_voucher(own, Epoch::FIRST, view.lease_length, now);
                     });
                 } else {
                     self.act(s, host, |quorum| quorum.vouch_for_self(now));

@@ -27,14 +27,16 @@ pub const SUSPICIOUS: Sees<'static> = Sees { opinion: Some(Opinion::Suspect), ..
 pub struct Leases {
     pub scope: Scope,
     pub identities: Vec<Identity>,
-    pub founders: InitialVoters,
+    pub initial_voters: InitialVoters,
 }
 
 impl Leases {
     pub fn of(scope: Scope) -> Self {
-        let founders =
-            InitialVoters { voters: voters(&scope.voters), vouch_for: length(scope.vouch_for[0]) };
-        let mut model = Self { scope, identities: Vec::new(), founders };
+        let initial_voters = InitialVoters {
+            voters: voters(&scope.voters),
+            lease_length: length(scope.lease_length[0]),
+        };
+        let mut model = Self { scope, identities: Vec::new(), initial_voters };
         let hosts = model.scope.disks.len() + model.outsiders().count();
         model.identities = (0..hosts as u8).map(|host| model.introduce(host)).collect();
         model
@@ -43,8 +45,8 @@ impl Leases {
     fn settings(&self, holder: bool) -> Settings {
         let whole = holder && self.scope.mutant == Some(Mutant::WholeVoucher);
         Settings {
-            founders: Vec::new(),
-            vouch_for: length(self.scope.vouch_for[0]),
+            initial_voters: Vec::new(),
+            lease_length: length(self.scope.lease_length[0]),
             rho: if whole { 0.0 } else { self.scope.rho },
             margin: if whole { Duration::ZERO } else { Duration::from_micros(1) },
             interval: Duration::ZERO,
@@ -120,7 +122,7 @@ impl Leases {
 
     /// The initial state.
     pub fn begin(&self) -> State {
-        let view = Arc::new(self.founders.view());
+        let view = Arc::new(self.initial_voters.view());
         let now = Now::from(Duration::from_secs(3600));
         let disks = self.scope.disks.len();
         let hosts = (0..(disks + self.outsiders().count()) as u8).map(|host| {
@@ -132,9 +134,9 @@ impl Leases {
             // The voters have been running for a long time, so no voucher from before their start
             // is left.
             let found = Durable {
-                founders: member.then(|| self.founders.clone()),
+                initial_voters: member.then(|| self.initial_voters.clone()),
                 view: Some(view.clone()),
-                vouch_for_max: Some(view.vouch_for),
+                lease_length_max: Some(view.lease_length),
                 ..Durable::default()
             };
             let past = Now::from(Duration::from_secs(1));
@@ -180,15 +182,17 @@ impl Leases {
                     // Whether the next voters are reachable affects when the change happens, not
                     // whether it is safe. Here all are.
                     Output::Send { to: Recipient::Voter(from), message: Message::Enlist } => {
-                        let genesis = quorum.view().map_or(ClusterId(0), |view| view.genesis);
+                        let cluster_id = quorum.view().map_or(ClusterId(0), |view| view.cluster_id);
                         let message = Message::Enlisted { name: name("next") };
-                        let envelope = Envelope { genesis, from, message };
+                        let envelope = Envelope { cluster_id, from, message };
                         quorum.handle_message(now, &SUSPICIOUS, Recipient::Voter(from), &envelope);
                     }
                     Output::Send { message: Message::Certificate { subject, since }, .. } => {
                         sent.insert(SentMessage::Certificate(host, subject, since));
                     }
-                    Output::Send { message: Message::Sealed { epoch, certified }, .. } => {
+                    Output::Send {
+                        message: Message::JointProgress { epoch, certified }, ..
+                    } => {
                         sent.insert(SentMessage::Sealed(host, epoch, certified));
                     }
                     _ => {}
@@ -204,12 +208,12 @@ impl Leases {
         &self,
         state: &mut State,
         host: u8,
-        genesis: ClusterId,
+        cluster_id: ClusterId,
         from: StorageId,
         message: Message,
     ) {
         let now = state.hosts[usize::from(host)].now;
-        let envelope = Envelope { genesis, from, message };
+        let envelope = Envelope { cluster_id, from, message };
         self.act(state, host, |quorum| {
             quorum.handle_message(now, &SUSPICIOUS, Recipient::Voter(from), &envelope);
         });

@@ -29,7 +29,7 @@ pub struct Scope {
     /// wants the lease.
     pub resource: bool,
     /// The lengths of vouchers that may be set, in units. The first one is in force at the start.
-    pub vouch_for: Vec<u32>,
+    pub lease_length: Vec<u32>,
     pub rho: f64,
     /// How fast clocks run, in units per tick: (boot, raw) of the voters, then of holders that are
     /// no voters.
@@ -59,7 +59,7 @@ impl Default for Scope {
             slow_disks: false,
             failing_disks: false,
             resource: false,
-            vouch_for: vec![2],
+            lease_length: vec![2],
             rho: 0.0,
             rates: [(1, 1), (1, 1)],
             epochs: 2,
@@ -109,7 +109,7 @@ pub fn replaced(before: &[u8], after: &[u8], order: &'static [&'static str]) -> 
         epochs,
         order,
         unseals: true,
-        vouch_for: vec![1],
+        lease_length: vec![1],
         ..Scope::default()
     }
 }

@@ -53,14 +53,14 @@ impl Leases {
                 (from, Message::Certificate { subject, since })
             }
             SentMessage::Sealed(from, epoch, mut certified) => {
-                if self.scope.mutant == Some(Mutant::SealUnbound) {
-                    certified = certified.map(|_| view.electorate.since);
+                if self.scope.mutant == Some(Mutant::JointUnbound) {
+                    certified = certified.map(|_| view.voter_config.since);
                 }
-                (from, Message::Sealed { epoch, certified })
+                (from, Message::JointProgress { epoch, certified })
             }
         };
         let from = self.identity(from).storage;
-        self.receive(state, host, view.genesis, from, message);
+        self.receive(state, host, view.cluster_id, from, message);
         Some(())
     }
 
@@ -80,8 +80,8 @@ impl Leases {
             // A message about an earlier joint configuration has no effect, and would only displace
             // one about the current one.
             SentMessage::Sealed(_, epoch, _) => {
-                let unbound = self.scope.mutant == Some(Mutant::SealUnbound);
-                view.electorate.next.is_some() && (unbound || *epoch >= view.electorate.since)
+                let unbound = self.scope.mutant == Some(Mutant::JointUnbound);
+                view.voter_config.next.is_some() && (unbound || *epoch >= view.voter_config.since)
             }
         }
     }

@@ -72,7 +72,7 @@ fn lease_restarts() {
     mutant(Mutant::CertifiesAtOnce, restarts.clone());
     mutant(Mutant::VolatileView, restarts);
     mutant(Mutant::RolledBack, Scope { restarts: ANY, ..Scope::default() });
-    let set = Scope { restarts: ANY, vouch_for: vec![4, 2], epochs: 3, ..one() };
+    let set = Scope { restarts: ANY, lease_length: vec![4, 2], epochs: 3, ..one() };
     check("lease, one voter, restarts, shorter vouchers", set.clone());
     mutant(Mutant::ForgetsLongest, set.clone());
     if full() {
@@ -88,7 +88,7 @@ fn lease_restarts() {
 #[test]
 fn lease_failed_writes() {
     let order = &["suspend", "restore", "suspend", "evict"];
-    let again = Scope { restores: true, epochs: 4, order, vouch_for: vec![1], ..one() };
+    let again = Scope { restores: true, epochs: 4, order, lease_length: vec![1], ..one() };
     let failing = Scope { restarts: 1, slow_disks: true, failing_disks: true, ..again };
     check("lease, one voter, failed writes", failing.clone());
     mutant(Mutant::RecoversEarly, failing);
@@ -98,8 +98,12 @@ fn lease_failed_writes() {
 /// holder that may be paused between the check of its lease and its use; the next holder; and the
 /// resource.
 fn together(voters: &[u8]) -> Scope {
-    let drift =
-        Scope { vouch_for: vec![4], rho: 1.0 / 3.0, rates: [(2, 2), (1, 1)], ..Scope::default() };
+    let drift = Scope {
+        lease_length: vec![4],
+        rho: 1.0 / 3.0,
+        rates: [(2, 2), (1, 1)],
+        ..Scope::default()
+    };
     let few = Scope { voters: voters.to_vec(), disks: voters.to_vec(), late: false, ..drift };
     Scope { restarts: 1, slow_disks: true, resource: true, epochs: 3, order: GRANTED, ..few }
 }
@@ -165,8 +169,14 @@ fn lease_exits() {
     // Another process of the name runs, in an earlier incarnation or in the same one.
     for incarnation in [2, 1] {
         let (holders, suspects) = (vec![("x", 1), ("x", incarnation)], vec![("x", incarnation)]);
-        let other =
-            Scope { holders, suspects, exit: Some(true), restarts: 1, vouch_for: vec![1], ..one() };
+        let other = Scope {
+            holders,
+            suspects,
+            exit: Some(true),
+            restarts: 1,
+            lease_length: vec![1],
+            ..one()
+        };
         check(&format!("exit, of x@{incarnation} beside x@1"), other.clone());
         mutant(Mutant::NoticeCoversName, other);
     }
@@ -175,7 +185,7 @@ fn lease_exits() {
 #[test]
 fn lease_clocks() {
     // The voters' clocks are as fast as rho allows, the holder's as slow.
-    let drift = Scope { vouch_for: vec![4], rho: 1.0 / 3.0, rates: [(2, 2), (1, 1)], ..two() };
+    let drift = Scope { lease_length: vec![4], rho: 1.0 / 3.0, rates: [(2, 2), (1, 1)], ..two() };
     check("lease, clocks drift apart", drift.clone());
     mutant(Mutant::WholeVoucher, drift);
     mutant(Mutant::FromArrival, Scope { late: true, ..two() });
@@ -185,7 +195,7 @@ fn lease_clocks() {
     check("lease, a voter's clock is slewed", slewed.clone());
     mutant(Mutant::VoterReadsBoot, slewed);
     // The holder's host sleeps half of the time.
-    let asleep = Scope { vouch_for: vec![4], rates: [(2, 2), (2, 1)], ..two() };
+    let asleep = Scope { lease_length: vec![4], rates: [(2, 2), (2, 1)], ..two() };
     check("lease, the holder's host sleeps", asleep.clone());
     mutant(Mutant::HolderReadsRaw, asleep);
 }
@@ -198,10 +208,10 @@ fn voters_change() {
     check("change, one voter for another, suspended meanwhile", apart(THERE_MEANWHILE));
     check("change, one voter and another", replaced(&[1], &[1, 2], THERE));
     check("change, one of two voters goes", replaced(&[1, 2], &[2], THERE));
-    for wrong in [Mutant::ChangeAtOnce, Mutant::SealedByOne, Mutant::ElectorateUnbound] {
+    for wrong in [Mutant::ChangeAtOnce, Mutant::JointCertifiedByOne, Mutant::VoterConfigUnbound] {
         mutant(wrong, apart(THERE));
     }
-    mutant(Mutant::SealUnbound, apart(THERE_AGAIN));
+    mutant(Mutant::JointUnbound, apart(THERE_AGAIN));
 }
 
 #[test]
@@ -224,13 +234,18 @@ fn voters_change_further() {
 fn voters_hold() {
     let own = Scope { holders: vec![("v1", 1)], suspects: vec![("v1", 1)], ..Scope::default() };
     let suspects = vec![("v1", 1), ("v2", 1)];
-    mutant(Mutant::Shrinks, Scope { epochs: 3, vouch_for: vec![1], suspects, ..own.clone() });
+    mutant(Mutant::Shrinks, Scope { epochs: 3, lease_length: vec![1], suspects, ..own.clone() });
     // The holder v1 stops being a voter, together with v2, which is cut off. Both would still vouch
     // for the holder.
-    let moved =
-        Scope { seals: vec![vec![3]], epochs: 4, order: THERE, vouch_for: vec![1], ..own.clone() };
+    let moved = Scope {
+        seals: vec![vec![3]],
+        epochs: 4,
+        order: THERE,
+        lease_length: vec![1],
+        ..own.clone()
+    };
     mutant(Mutant::SelfUnrecorded, moved.clone());
-    check("lease, a voter holds", Scope { vouch_for: vec![1], ..own.clone() });
+    check("lease, a voter holds", Scope { lease_length: vec![1], ..own.clone() });
     if full() {
         check("lease, a voter holds, longer vouchers", own);
         far("change, a voter that holds goes", moved);

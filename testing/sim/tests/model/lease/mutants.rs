@@ -30,13 +30,13 @@ pub enum Mutant {
     /// A voter restarts from an old copy of its disk.
     RolledBack,
     /// The holder treats a voucher of any voter configuration as one of the first.
-    ElectorateUnbound,
+    VoterConfigUnbound,
     /// In a joint configuration, a majority of the old voters is enough.
-    SealedByOne,
+    JointCertifiedByOne,
     /// A change does not wait until the voters have certified the joint configuration.
     ChangeAtOnce,
     /// A certificate for one joint configuration counts for another.
-    SealUnbound,
+    JointUnbound,
     /// A suspended voter no longer counts as a voter.
     Shrinks,
     /// A voter assumes its own voucher in any voter configuration, and does not record it.

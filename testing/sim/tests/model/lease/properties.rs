@@ -19,14 +19,17 @@ impl Leases {
                         let own = model.identity(host);
                         let in_quorum = it.quorum.quorum_status() == QuorumStatus::InQuorum
                             && !model.has_ended(state, host);
-                        !tip.is_gone(&own.id, own.incarnation) || !in_quorum
+                        !tip.has_tombstone(&own.id, own.incarnation) || !in_quorum
                     },
                 )
             }),
             Property::always("S2: death is for ever", |_, state: &State| {
                 state.chain.windows(2).all(|pair| {
                     let (before, after) = (&pair[0].view, &pair[1].view);
-                    before.gone.iter().all(|(id, gone)| after.is_gone(id, gone.incarnation))
+                    before
+                        .tombstones
+                        .iter()
+                        .all(|(id, gone)| after.has_tombstone(id, gone.incarnation))
                 })
             }),
             Property::sometimes("a node is in quorum", |model: &Self, state: &State| {
@@ -35,7 +38,7 @@ impl Leases {
                 holders.any(|(_, it)| it.quorum.quorum_status() == QuorumStatus::InQuorum)
             }),
             Property::sometimes("a node is evicted", |_, state: &State| {
-                !state.tip().view.gone.is_empty()
+                !state.tip().view.tombstones.is_empty()
             }),
         ];
         properties.extend(self.claims_of_holders());
@@ -43,7 +46,7 @@ impl Leases {
             properties.push(Property::sometimes(
                 "voters are changed",
                 |model: &Self, state: &State| {
-                    state.tip().view.electorate.voters != voters(&model.scope.voters)
+                    state.tip().view.voter_config.voters != voters(&model.scope.voters)
                 },
             ));
         }

@@ -44,7 +44,7 @@ fn heir() -> Identity {
 #[derive(Debug, Clone)]
 pub struct Resource {
     gate: FencingGate,
-    genesis: ClusterId,
+    cluster_id: ClusterId,
     /// The token that the first holder has checked and is about to use.
     pending: Option<Epoch>,
     /// The highest token with which the resource was used, and whether a lower one was used after
@@ -64,11 +64,11 @@ impl Hash for Resource {
 
 impl Resource {
     /// A resource that has been used with this token.
-    fn new(genesis: ClusterId, used: Epoch) -> Self {
-        let gate = FencingGate::new(genesis.0, LEASE).unwrap();
+    fn new(cluster_id: ClusterId, used: Epoch) -> Self {
+        let gate = FencingGate::new(cluster_id.0, LEASE).unwrap();
         let mut resource = Self {
             gate,
-            genesis,
+            cluster_id,
             pending: None,
             used,
             overtaken: false,
@@ -81,7 +81,7 @@ impl Resource {
 
     /// Uses the resource with this token. Returns whether the gate admitted it.
     fn used_with(&mut self, token: Epoch, gated: bool) -> bool {
-        let admitted = self.gate.admit(self.genesis.0, LEASE, Token::from(token.get())).is_ok();
+        let admitted = self.gate.admit(self.cluster_id.0, LEASE, Token::from(token.get())).is_ok();
         if admitted || !gated {
             self.overtaken |= self.used > token;
             self.used = self.used.max(token);
@@ -116,7 +116,7 @@ impl Leases {
             self.learn(state, host)?;
             self.written(state, host);
         }
-        state.resource = Some(Resource::new(state.tip().view.genesis, self.held(state)?));
+        state.resource = Some(Resource::new(state.tip().view.cluster_id, self.held(state)?));
         Some(())
     }
 

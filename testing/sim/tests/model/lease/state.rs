@@ -37,7 +37,7 @@ impl Host {
     }
 
     pub fn epoch(&self) -> Epoch {
-        self.quorum.view().map_or(Epoch::GENESIS, |view| view.epoch)
+        self.quorum.view().map_or(Epoch::FIRST, |view| view.epoch)
     }
 }
 
@@ -46,7 +46,7 @@ impl Host {
 pub struct Parcel {
     pub voter: u8,
     pub holder: u8,
-    pub electorate: Epoch,
+    pub voter_config: Epoch,
     pub length: LeaseLength,
     /// How many ticks ago the holder sent the heartbeat that this voucher answers.
     pub age: u32,

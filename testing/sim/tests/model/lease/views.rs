@@ -19,9 +19,9 @@ impl Leases {
             Delta::Suspend(_) => "suspend",
             Delta::Restore(_) => "restore",
             Delta::Evict(_) => "evict",
-            Delta::Seal(_) => "seal",
-            Delta::Unseal => "unseal",
-            Delta::Change => "change",
+            Delta::EnterJoint(_) => "seal",
+            Delta::AbortJoint => "unseal",
+            Delta::LeaveJoint => "change",
             Delta::Acquire { .. } => "grant",
             _ => "other",
         };
@@ -40,9 +40,9 @@ impl Leases {
         let mut view = tip.after(delta).ok()?;
         if self.scope.mutant == Some(Mutant::Shrinks) && matches!(delta, Delta::Suspend(_)) {
             let mut shrunk = (*view).clone();
-            shrunk.electorate.voters.retain(|_, name| !view.suspended.contains(name));
-            if shrunk.electorate.voters.len() != view.electorate.voters.len() {
-                shrunk.electorate.since = view.epoch;
+            shrunk.voter_config.voters.retain(|_, name| !view.suspended.contains(name));
+            if shrunk.voter_config.voters.len() != view.voter_config.voters.len() {
+                shrunk.voter_config.since = view.epoch;
                 view = Arc::new(shrunk);
             }
         }
@@ -55,13 +55,14 @@ impl Leases {
     pub fn learn(&self, state: &mut State, host: u8) -> Option<()> {
         let next = state.hosts[usize::from(host)].epoch().next();
         let link = state.chain.get(next.get() as usize)?.clone();
-        let (genesis, before) = (link.view.genesis, state.chain[next.get() as usize - 1].hash);
-        let one = self.scope.mutant == Some(Mutant::SealedByOne) && self.is_holder(host);
+        let (cluster_id, before) =
+            (link.view.cluster_id, state.chain[next.get() as usize - 1].hash);
+        let one = self.scope.mutant == Some(Mutant::JointCertifiedByOne) && self.is_holder(host);
         let whole = one || self.scope.mutant == Some(Mutant::Shrinks);
         let message = if whole {
             let mut view = (*link.view).clone();
             if one {
-                view.electorate = VoterConfig { next: None, ..view.electorate };
+                view.voter_config = VoterConfig { next: None, ..view.voter_config };
             }
             let bytes = pack(&view);
             Message::Snapshot {
@@ -76,13 +77,17 @@ impl Leases {
         };
         let was = state.hosts[usize::from(host)].quorum.view().cloned();
         if self.is_voter(host) && self.scope.mutant == Some(Mutant::VolatileView) {
-            let longest = Some(length(self.scope.vouch_for[0]));
-            let founders = Some(self.founders.clone());
-            let lost =
-                Durable { founders, view: was, vouch_for_max: longest, ..Durable::default() };
+            let longest = Some(length(self.scope.lease_length[0]));
+            let initial_voters = Some(self.initial_voters.clone());
+            let lost = Durable {
+                initial_voters,
+                view: was,
+                lease_length_max: longest,
+                ..Durable::default()
+            };
             state.hosts[usize::from(host)].lost = Some(Arc::new(lost));
         }
-        self.receive(state, host, genesis, StorageId::default(), message);
+        self.receive(state, host, cluster_id, StorageId::default(), message);
         self.wake(state, host);
         self.forget(state, host);
         Some(())
@@ -146,11 +151,11 @@ impl Leases {
             None => old.quorum.stored().clone(),
         };
         match self.scope.mutant {
-            Some(Mutant::CertifiesAtOnce) => found.vouch_for_max = None,
+            Some(Mutant::CertifiesAtOnce) => found.lease_length_max = None,
             Some(Mutant::ForgetsLongest) => {
-                found.vouch_for_max = found.view.as_ref().map(|view| view.vouch_for);
+                found.lease_length_max = found.view.as_ref().map(|view| view.lease_length);
             }
-            Some(Mutant::RolledBack) => found.view = Some(Arc::new(self.founders.view())),
+            Some(Mutant::RolledBack) => found.view = Some(Arc::new(self.initial_voters.view())),
             _ => {}
         }
         if self.scope.restarts < ANY {
@@ -180,16 +185,18 @@ impl Leases {
                     .push(Delta::Restore(Subject { id: name(n), incarnation: incarnation_of(*i) }));
             }
         }
-        deltas.extend(scope.seals.iter().map(|seal| Delta::Seal(voters(seal))));
+        deltas.extend(scope.seals.iter().map(|seal| Delta::EnterJoint(voters(seal))));
         if scope.unseals {
-            deltas.push(Delta::Unseal);
+            deltas.push(Delta::AbortJoint);
         }
-        if scope.vouch_for.len() > 1 {
-            deltas.extend(scope.vouch_for.iter().map(|&units| Delta::SetVouch(length(units))));
+        if scope.lease_length.len() > 1 {
+            deltas.extend(
+                scope.lease_length.iter().map(|&units| Delta::SetLeaseLength(length(units))),
+            );
         }
         deltas.extend(self.requested_release(state));
         if scope.mutant == Some(Mutant::ChangeAtOnce) {
-            deltas.push(Delta::Change);
+            deltas.push(Delta::LeaveJoint);
         }
         let good =
             deltas.into_iter().filter(|delta| self.is_next(tip, delta) && tip.after(delta).is_ok());

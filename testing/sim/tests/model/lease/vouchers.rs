@@ -14,7 +14,7 @@ impl Leases {
         let whom = self.identity(holder);
         let mut receipt = Moment::from(state.hosts[usize::from(voter)].now);
         if self.scope.mutant == Some(Mutant::ReadsTooEarly) {
-            let pause = self.founders.vouch_for.get();
+            let pause = self.initial_voters.lease_length.get();
             receipt = Moment { boot: receipt.boot - pause, raw: receipt.raw - pause };
         }
         let mut given = None;
@@ -29,8 +29,8 @@ impl Leases {
         } else {
             self.act(state, voter, |quorum| given = quorum.vouch(whom, receipt));
         }
-        let (electorate, length) = given?;
-        let parcel = Parcel { voter, holder, electorate, length, age };
+        let (voter_config, length) = given?;
+        let parcel = Parcel { voter, holder, voter_config, length, age };
         let same = |p: &Parcel| Parcel { age, ..*p } == parcel;
         // Of two vouchers that differ only in age, the younger one is worth more.
         if !state.parcels.iter().any(|p| same(p) && p.age <= age) {
@@ -41,7 +41,7 @@ impl Leases {
     }
 
     pub fn count(&self, state: &mut State, parcel: Parcel) {
-        let Parcel { voter, holder, electorate, length, age } = parcel;
+        let Parcel { voter, holder, voter_config, length, age } = parcel;
         state.parcels.remove(&parcel);
         let (boot, raw) = self.rate(holder);
         let ago = |now: Duration, rate: u32| now - age * rate * 2 * UNIT;
@@ -50,10 +50,12 @@ impl Leases {
         if self.scope.mutant == Some(Mutant::FromArrival) {
             sent = now.into();
         }
-        let unbound = self.scope.mutant == Some(Mutant::ElectorateUnbound);
-        let electorate = if unbound { Epoch::GENESIS } else { electorate };
+        let unbound = self.scope.mutant == Some(Mutant::VoterConfigUnbound);
+        let voter_config = if unbound { Epoch::FIRST } else { voter_config };
         let storage = self.identity(voter).storage;
-        self.act(state, holder, |quorum| quorum.handle_voucher(storage, electorate, length, sent));
+        self.act(state, holder, |quorum| {
+            quorum.handle_voucher(storage, voter_config, length, sent)
+        });
     }
 
     /// How many ages, in ticks, a heartbeat may have when it arrives. A late one gives the holder
@@ -67,7 +69,7 @@ impl Leases {
 
     /// For how many ticks a voucher is worth something to the holder.
     fn fresh(&self, holder: u8) -> u32 {
-        let longest = self.scope.vouch_for.iter().copied().max().unwrap_or_default();
+        let longest = self.scope.lease_length.iter().copied().max().unwrap_or_default();
         let kept = f64::from(longest) * (1.0 - self.scope.rho) / (1.0 + self.scope.rho);
         let (boot, raw) = self.rate(holder);
         let ticks = (kept / f64::from(boot.max(raw)).max(1.0)).ceil() as u32;

@@ -44,10 +44,10 @@ impl Model for Epochs {
     type Action = Action;
 
     fn init_states(&self) -> Vec<State> {
-        let founders = Self::initial_voters();
+        let initial_voters = Self::initial_voters();
         let found = Durable {
-            view: Some(Arc::new(founders.view())),
-            founders: Some(founders),
+            view: Some(Arc::new(initial_voters.view())),
+            initial_voters: Some(initial_voters),
             ..Durable::default()
         };
         let hosts = (0..VOTERS)

@@ -7,7 +7,7 @@ use gossip::core::quorum::{
     Durable, Envelope, InitialVoters, LeaseLength, Message, Quorum, Recipient, RequestKind,
     Settings, Start, Voters,
 };
-use gossip::core::register::{Ballots, Paxos};
+use gossip::core::register::{Acceptor, Paxos};
 use gossip::member::StorageId;
 use gossip::wire::Tag;
 use gossip::{Identity, Incarnation};
@@ -26,13 +26,13 @@ impl Epochs {
         for n in 0..VOTERS {
             assert!(voters.insert(StorageId([n + 1; 16]), name(&format!("v{n}"))));
         }
-        InitialVoters { voters, vouch_for: LeaseLength::clamped(LeaseLength::MIN) }
+        InitialVoters { voters, lease_length: LeaseLength::clamped(LeaseLength::MIN) }
     }
 
     pub fn start(host: u8, storage: u8, incarnation: u64, found: Durable) -> Quorum<Paxos> {
         let settings = Settings {
-            founders: Vec::new(),
-            vouch_for: LeaseLength::clamped(LeaseLength::MIN),
+            initial_voters: Vec::new(),
+            lease_length: LeaseLength::clamped(LeaseLength::MIN),
             rho: 0.0,
             margin: Duration::ZERO,
             interval: Duration::ZERO,
@@ -55,11 +55,11 @@ impl Epochs {
     /// the same lease, and one gets it.
     pub fn ask(&self, state: &mut State, host: u8, who: &str) {
         let id = name(who);
-        let wish =
+        let kind =
             RequestKind::Acquire { lease: name(if self.0.epochs == 1 { "lease" } else { who }) };
-        let genesis = Self::initial_voters().id();
-        let message = Message::Request { owner: owner(id), number: 1, wish };
-        let envelope = Envelope { genesis, from: StorageId::default(), message };
+        let cluster_id = Self::initial_voters().id();
+        let message = Message::Request { owner: owner(id), number: 1, kind };
+        let envelope = Envelope { cluster_id, from: StorageId::default(), message };
         self.act(state, host, |quorum| {
             quorum.handle_message(
                 NOW.into(),
@@ -79,14 +79,14 @@ impl Epochs {
             None => old.quorum.stored().clone(),
         };
         match self.0.mutant {
-            Some(Mutant::ForgetsPromise) => found.ballots.promised = None,
-            Some(Mutant::Amnesiac) => found.ballots = Ballots::default(),
+            Some(Mutant::ForgetsPromise) => found.acceptor.promised = None,
+            Some(Mutant::Amnesiac) => found.acceptor = Acceptor::default(),
             _ => {}
         }
         let same = self.0.mutant == Some(Mutant::SameIncarnation);
         let (storage, incarnation) = (old.storage, old.incarnation + u64::from(!same));
         if same {
-            found.ballots = Ballots { promised: None, ..found.ballots };
+            found.acceptor = Acceptor { promised: None, ..found.acceptor };
         }
         state.hosts[at] =
             Host::of(Self::start(host, storage, incarnation, found), incarnation, storage);

@@ -32,7 +32,7 @@ impl Host {
     pub fn on(disk: Option<Disk>, quorum: Quorum<Paxos>, incarnation: u64, storage: u8) -> Self {
         let key = key(|into| {
             quorum.gist(into);
-            disk.iter().for_each(|(has, newest)| (&has.ballots, &newest.ballots).hash(into));
+            disk.iter().for_each(|(has, newest)| (&has.acceptor, &newest.acceptor).hash(into));
             disk.iter().for_each(|(has, newest)| (has.view == newest.view).hash(into));
         });
         Self { quorum: Arc::new(quorum), disk, incarnation, storage, key }
@@ -48,7 +48,7 @@ impl Host {
         let disk = self.disk.as_ref().map_or(self.quorum.stored(), |(has, _)| has);
         let Some(stored) = &disk.view else { return false };
         let accepted =
-            disk.ballots.accepted.as_ref().and_then(|(_, delta)| stored.after(delta).ok());
+            disk.acceptor.accepted.as_ref().and_then(|(_, delta)| stored.after(delta).ok());
         stored.epoch >= view.epoch || accepted.is_some_and(|next| *next == *view)
     }
 }
@@ -113,7 +113,7 @@ impl State {
     /// one that was stored.
     pub fn keeps_what_is_chosen(&self) -> bool {
         let accepted = |host: &Host| {
-            let Durable { view, ballots, .. } = host.quorum.stored();
+            let Durable { view, acceptor: ballots, .. } = host.quorum.stored();
             Some((view.clone()?, ballots.accepted.clone()?))
         };
         let all: Vec<(Arc<View>, (Ballot, Delta))> =

@@ -33,7 +33,7 @@ fn the_loss_of_any_zone_needs_no_takeover() {
         let survivors = if zone == "a" { 3 } else { 5 };
         let replaced = |pods: &Pods| {
             let view = pods.store.content.record().and_then(|record| record.view).expect("a view");
-            pods.voters().len() == survivors && view.electorate.voters.len() == survivors
+            pods.voters().len() == survivors && view.voter_config.voters.len() == survivors
         };
         within(&mut pods, 15 * SECOND, "all voters run", replaced);
         assert_eq!(pods.takeovers, 1);
@@ -92,7 +92,7 @@ fn a_restarted_voter_gets_a_new_vote() {
 fn voters(world: &World) -> Vec<String> {
     let view = world.hosts[0].node.as_ref().and_then(|node| node.quorum().view()).expect("a view");
     let mut names: Vec<_> =
-        view.electorate.voters.iter().map(|(_, name)| name.to_string()).collect();
+        view.voter_config.voters.iter().map(|(_, name)| name.to_string()).collect();
     names.sort_unstable();
     names
 }

@@ -39,7 +39,7 @@ fn shorten_lease(pods: &mut Pods, later_decisions: usize) {
     }
     let view = pods.store.content.record().and_then(|record| record.view).expect("a view");
     assert_eq!(
-        (view.vouch_for.get(), view.leases.len()),
+        (view.lease_length.get(), view.leases.len()),
         (Duration::from_secs(1), 1 + later_decisions)
     );
 }
@@ -87,7 +87,7 @@ fn a_lease_length_that_0_3_has_shortened_counts_as_the_longest_possible() {
     let mut pods = sole_voter();
     shorten_lease(&mut pods, 0);
     let mut record = pods.store.content.record().expect("a record");
-    assert!(matches!(record.decisions.last(), Some((_, Delta::SetVouch(_)))));
+    assert!(matches!(record.decisions.last(), Some((_, Delta::SetLeaseLength(_)))));
     record.voters.remove(&StorageId::default());
     pods.store.content.put(record.encode());
     replace_voter(&mut pods, true);

@@ -237,7 +237,7 @@ fn a_claim_that_is_a_change_of_voters_is_caught() {
             let (view, mut next) = (record.view.clone().expect("a view"), Voters::default());
             assert!(next.insert(pods.world.hosts[3].disk, pods.world.hosts[3].id.clone()));
             (record.view, record.claim, record.decisions) =
-                (view.after(&Delta::Seal(next)).ok(), None, Vec::new());
+                (view.after(&Delta::EnterJoint(next)).ok(), None, Vec::new());
         } else {
             pods.access.insert(3, Access::Full);
         }

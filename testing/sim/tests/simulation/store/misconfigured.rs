@@ -110,7 +110,7 @@ fn named_voters_adopt_no_view_of_a_takeover() {
     assert!(node(&pods, 0).member(&pods.world.hosts[WRONG].id).is_some(), "they have met again");
     for host in 0..3 {
         let view = pods.world.view(host).expect("a view");
-        assert!(view.epoch.get() < 1_000 && view.electorate.voters.len() == 3, "n{host}: {view}");
+        assert!(view.epoch.get() < 1_000 && view.voter_config.voters.len() == 3, "n{host}: {view}");
     }
 }
 

@@ -20,8 +20,10 @@ fn three_pods(hosts: usize) -> Pods {
 fn a_deleted_or_restored_record_ends_all_leases_once_and_keeps_the_cluster() {
     for restores in [false, true] {
         let mut pods = three_pods(4);
-        let (backup, cluster_id) =
-            (pods.store.content.clone(), node(&pods, 0).quorum().view().map(|view| view.genesis));
+        let (backup, cluster_id) = (
+            pods.store.content.clone(),
+            node(&pods, 0).quorum().view().map(|view| view.cluster_id),
+        );
         pods.start(3);
         pods.leave(0);
         pods.run_for(5 * SECOND);
@@ -38,7 +40,7 @@ fn a_deleted_or_restored_record_ends_all_leases_once_and_keeps_the_cluster() {
             pods.voters() == [1, 2, 3] && pods.holder().is_some()
         });
         assert_eq!(
-            (node(&pods, 1).quorum().view().map(|view| view.genesis), pods.losses),
+            (node(&pods, 1).quorum().view().map(|view| view.cluster_id), pods.losses),
             (cluster_id, 1)
         );
     }

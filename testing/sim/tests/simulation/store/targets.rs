@@ -82,7 +82,9 @@ fn no_lease_ends_and_detection_goes_on_while_the_store_is_away() {
             (pods.holder(), pods.grants, pods.losses, pods.takeovers),
             (Some(holder), 1, 0, 1)
         );
-        assert!(node(&pods, holder).quorum().view().is_some_and(|view| view.gone.contains(&name)));
+        assert!(
+            node(&pods, holder).quorum().view().is_some_and(|view| view.tombstones.contains(&name))
+        );
         assert_eq!(pods.voters().len(), 3);
     }
 }
@@ -132,7 +134,7 @@ fn the_cluster_heals_after_all_voters_or_all_pods_are_lost() {
     });
     slowest("all pods lost", |seed| {
         let mut pods = default_cluster(3, 6, seed);
-        let cluster_id = node(&pods, 0).quorum().view().map(|view| view.genesis);
+        let cluster_id = node(&pods, 0).quorum().view().map(|view| view.cluster_id);
         (0..3).for_each(|host| pods.world.crash(host));
         (3..6).for_each(|host| pods.start(host));
         let took = has_holder_within(&mut pods, 65 * SECOND);
@@ -140,7 +142,7 @@ fn the_cluster_heals_after_all_voters_or_all_pods_are_lost() {
             pods.voters() == [3, 4, 5]
         });
         assert_eq!(
-            (node(&pods, 3).quorum().view().map(|view| view.genesis), pods.takeovers),
+            (node(&pods, 3).quorum().view().map(|view| view.cluster_id), pods.takeovers),
             (cluster_id, 2)
         );
         took

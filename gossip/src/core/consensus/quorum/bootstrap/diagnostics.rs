@@ -72,8 +72,8 @@ impl Diagnostics {
         for name in expected(cx).0 {
             let _ = names.insert(name, ());
         }
-        cx.send(sender, Message::Misfounded { names });
-        self.report_conflict(cx, from, theirs.names(), Some(theirs.vouch_for));
+        cx.send(sender, Message::BootstrapConflict { names });
+        self.report_conflict(cx, from, theirs.names(), Some(theirs.lease_length));
     }
 
     pub(super) fn report_conflict(
@@ -108,8 +108,8 @@ impl Diagnostics {
 /// The names and the lease length that this node has agreed to or, before that, was configured
 /// with.
 fn expected(cx: &Context) -> (Vec<NodeId>, LeaseLength) {
-    match &cx.hard_state.newest().founders {
-        Some(agreed) => (agreed.names(), agreed.vouch_for),
-        None => (cx.settings.founders.clone(), cx.settings.vouch_for),
+    match &cx.hard_state.newest().initial_voters {
+        Some(agreed) => (agreed.names(), agreed.lease_length),
+        None => (cx.settings.initial_voters.clone(), cx.settings.lease_length),
     }
 }

@@ -57,12 +57,12 @@ impl Bootstrap {
     /// others.
     pub(super) fn handle_timeout(&mut self, cx: &mut Context, observations: &dyn Observations) {
         if self.is_over(cx)
-            || cx.settings.founders.is_empty()
+            || cx.settings.initial_voters.is_empty()
             || cx.now.boot < self.next_announcement
         {
             return;
         }
-        if cx.settings.founders.len() == 1
+        if cx.settings.initial_voters.len() == 1
             && cx.now.boot < cx.started + LISTEN_INTERVALS * cx.settings.interval
         {
             return;
@@ -84,7 +84,7 @@ impl Bootstrap {
     /// Persists the list. This storage id will never agree to another.
     fn agree(&mut self, cx: &mut Context, list: InitialVoters) {
         debug_assert!(own_list(cx).is_none(), "a storage id agrees to at most one list (I1)");
-        cx.hard_state.change(|durable| durable.founders = Some(list));
+        cx.hard_state.change(|durable| durable.initial_voters = Some(list));
         self.agreed.clear();
     }
 
@@ -97,8 +97,8 @@ impl Bootstrap {
     pub(super) fn note_other_cluster(&mut self, cx: &Context, envelope: &Envelope) {
         let Some(ours) = own_list(cx) else { return };
         let bound_to = match &envelope.message {
-            Message::Founding { founders, .. } => founders.id(),
-            _ => envelope.genesis,
+            Message::Bootstrap { initial_voters, .. } => initial_voters.id(),
+            _ => envelope.cluster_id,
         };
         if ours.has(&envelope.from) && bound_to != ours.id() && bound_to != ClusterId(0) {
             self.void = Some(bound_to);
@@ -126,7 +126,7 @@ impl Bootstrap {
         }
         // A view that is still being written counts too.
         let conflicts = match (cx.newest_view(), own_list(cx)) {
-            (Some(view), _) => list.id() != view.genesis,
+            (Some(view), _) => list.id() != view.cluster_id,
             (None, Some(ours)) => ours != list,
             (None, None) => cx.hard_state.is_broken() || !is_configured(cx, list),
         };
@@ -168,10 +168,13 @@ impl Bootstrap {
     /// lost its storage and started with its old options.
     pub(super) fn is_duplicate(cx: &Context, other: ClusterId, voters: &Names) -> bool {
         let (Some(view), Some(list)) = (cx.voting(), own_list(cx)) else { return false };
-        let alone = list.id() == view.genesis
+        let alone = list.id() == view.cluster_id
             && list.voters.len() == 1
-            && view.electorate.voters == list.voters;
-        alone && other != view.genesis && other != ClusterId(0) && voters.contains(&cx.identity.id)
+            && view.voter_config.voters == list.voters;
+        alone
+            && other != view.cluster_id
+            && other != ClusterId(0)
+            && voters.contains(&cx.identity.id)
     }
 
     /// Creates view 0 if all nodes on the list have agreed to it.
@@ -181,7 +184,7 @@ impl Bootstrap {
         }
         let Some(list) = own_list(cx) else { return };
         // This node's own agreement counts once it is persisted.
-        let stored = cx.hard_state.stored().founders.as_ref() == Some(list);
+        let stored = cx.hard_state.stored().initial_voters.as_ref() == Some(list);
         if !list
             .voters
             .keys()
@@ -192,7 +195,7 @@ impl Bootstrap {
         let view = Arc::new(list.view());
         cx.newest_hash = View::hash(&view);
         cx.hard_state.change(|durable| {
-            durable.vouch_for_max = durable.vouch_for_max.max(Some(view.vouch_for));
+            durable.lease_length_max = durable.lease_length_max.max(Some(view.lease_length));
             durable.view = Some(view.clone());
         });
         cx.push(Output::Adopted { view, before: None, decided_here: false });
@@ -225,7 +228,7 @@ impl Bootstrap {
         observations: &dyn Observations,
         has_requests: bool,
     ) -> Option<Vec<NodeId>> {
-        let configured = &cx.settings.founders;
+        let configured = &cx.settings.initial_voters;
         let own = &cx.identity;
         if self.is_over(cx) || self.cluster_exists {
             return None;
@@ -261,14 +264,14 @@ impl Bootstrap {
 
 /// The list that this node has agreed to, which may not be persisted yet.
 fn own_list(cx: &Context) -> Option<&InitialVoters> {
-    cx.hard_state.newest().founders.as_ref()
+    cx.hard_state.newest().initial_voters.as_ref()
 }
 
 /// The list of initial voters, once this node has heard each of them directly and so knows their
 /// storage ids.
 fn gather(cx: &Context, observations: &dyn Observations) -> Option<InitialVoters> {
     let own = &cx.identity;
-    let configured = &cx.settings.founders;
+    let configured = &cx.settings.initial_voters;
     let mut voters = Voters::default();
     for name in configured {
         let storage =
@@ -281,29 +284,29 @@ fn gather(cx: &Context, observations: &dyn Observations) -> Option<InitialVoters
     // The list is shorter if two names have the same storage id, as after a data directory was
     // copied.
     let complete = configured.contains(&own.id) && voters.len() == configured.len();
-    complete.then_some(InitialVoters { voters, vouch_for: cx.settings.vouch_for })
+    complete.then_some(InitialVoters { voters, lease_length: cx.settings.lease_length })
 }
 
 /// Whether a list matches this node's configuration, and has its storage id.
 fn is_configured(cx: &Context, list: &InitialVoters) -> bool {
-    let mut configured = cx.settings.founders.clone();
+    let mut configured = cx.settings.initial_voters.clone();
     let mut names = list.names();
     configured.sort_unstable();
     names.sort_unstable();
     configured == names
         && list.voters.get(&cx.identity.storage) == Some(&cx.identity.id)
-        && list.vouch_for == cx.settings.vouch_for
+        && list.lease_length == cx.settings.lease_length
 }
 
 /// Announces this node's list to all other nodes on it, or only to `to`.
 fn announce(cx: &mut Context, to: Option<Recipient>) {
-    let cluster = cx.newest_view().map(|view| view.genesis);
+    let cluster = cx.newest_view().map(|view| view.cluster_id);
     let Some(list) = own_list(cx) else { return };
     // If this node follows another cluster, its list was void and is no longer announced.
     if cluster.is_some_and(|id| id != list.id()) {
         return;
     }
-    let message = Message::Founding { founders: list.clone(), complete: cluster.is_some() };
+    let message = Message::Bootstrap { initial_voters: list.clone(), complete: cluster.is_some() };
     if let Some(to) = to {
         return cx.send(to, message);
     }

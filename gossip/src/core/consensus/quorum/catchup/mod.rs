@@ -86,7 +86,7 @@ impl Catchup {
     /// otherwise miss so many views that it could not tell whether one of them evicted it.
     pub(super) fn poll_voter(&mut self, cx: &mut Context, turn: u64) {
         let Some(view) = cx.view() else { return };
-        let voters = &view.electorate.voters;
+        let voters = &view.voter_config.voters;
         let Some(&voter) = voters.keys().nth(turn as usize % voters.len().max(1)) else { return };
         // This fetch is speculative, so it must not delay one from a node that is known to have a
         // newer view.
@@ -137,7 +137,7 @@ impl Catchup {
             cx.refused += 1;
             return None;
         };
-        if view.cluster_version() > Minor::LEVEL {
+        if view.cluster_version() > Minor::CLUSTER_VERSION {
             self.mark_outdated(cx);
             return None;
         }
@@ -179,7 +179,7 @@ impl Catchup {
         let view: Option<View> = codec::unpack(&bytes).ok();
         // A snapshot that matches its hash and cannot be read is not corrupt: a later release has
         // written it.
-        if view.as_ref().is_none_or(|view| view.cluster_version() > Minor::LEVEL)
+        if view.as_ref().is_none_or(|view| view.cluster_version() > Minor::CLUSTER_VERSION)
             && hash::bytes(&bytes) == hash
         {
             self.mark_outdated(cx);
@@ -187,11 +187,11 @@ impl Catchup {
         }
         // A node that is bound to no cluster yet follows the first that it meets, and no other
         // (I1).
-        let cluster = cx.newest_view().map(|known| known.genesis).or(cluster);
+        let cluster = cx.newest_view().map(|known| known.cluster_id).or(cluster);
         if let Some(view) = view
             && view.epoch == epoch
             && view.hash() == hash
-            && cluster.is_none_or(|id| id == view.genesis)
+            && cluster.is_none_or(|id| id == view.cluster_id)
         {
             return Some(view);
         }
@@ -218,7 +218,7 @@ impl Catchup {
     }
 
     /// Whether this node still waits for deltas that a refusing member may already have.
-    pub(super) fn awaits_floor(&mut self, cx: &Context) -> bool {
+    pub(super) fn awaits_low_water_mark(&mut self, cx: &Context) -> bool {
         still_waits(cx, &mut self.refusal_wait_until)
     }
 

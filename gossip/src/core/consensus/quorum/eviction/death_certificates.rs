@@ -46,7 +46,7 @@ impl Eviction {
                     if observed.is_only_silent()
                         && !cx.exits.covers(&subject, evidence.observations) =>
                 {
-                    observed.heard + view.vouch_for.get()
+                    observed.heard + view.lease_length.get()
                 }
                 _ => Duration::ZERO,
             };
@@ -111,7 +111,7 @@ impl Eviction {
         // A certificate for a suspension that this voter does not know yet is dropped. The answer
         // to a query repeats it.
         if let Some(view) = cx.voting()
-            && view.electorate.votes(&from)
+            && view.voter_config.votes(&from)
             && subject.suspended_exactly(view).is_some()
         {
             let known = self.round(subject, cx.now.boot).certificates.entry(from).or_insert(since);

@@ -70,7 +70,7 @@ impl Eviction {
                 && !poll.observers.is_empty()
             {
                 // If the subject answers, one probe has replaced the whole poll.
-                cx.outputs.push(Output::Call { member: of.id.key(), question: poll.number }, 0);
+                cx.outputs.push(Output::Probe { member: of.id.key(), question: poll.number }, 0);
                 poll.has_probed_first = true;
                 poll.until += wait;
             }
@@ -79,8 +79,8 @@ impl Eviction {
         }
     }
 
-    /// Without room a query gets no answer, and is repeated. Lease owners, voters and single crashes
-    /// do not wait for the traffic budget.
+    /// Without room a query gets no answer, and is repeated. Lease owners, voters and single
+    /// crashes do not wait for the traffic budget.
     fn has_room_for_poll(
         &self,
         cx: &Context,
@@ -204,14 +204,14 @@ impl Eviction {
             if polled {
                 poll.probes += 1;
                 // A probe depends on no hard state, so it waits for no write.
-                cx.outputs.push(Output::Call { member: subject.id.key(), question }, 0);
+                cx.outputs.push(Output::Probe { member: subject.id.key(), question }, 0);
             } else {
                 poll.tries += 1;
                 for &observer in poll.observers.iter().filter(|key| !poll.replies.contains_key(key))
                 {
                     cx.send(
                         Recipient::Member(observer),
-                        Message::Inquire { question, subject: subject.clone() },
+                        Message::ObserverPoll { question, subject: subject.clone() },
                     );
                 }
             }
@@ -251,7 +251,7 @@ impl Eviction {
             round.unanswered_since = Some(since);
             since
         };
-        let long_enough = since + view.vouch_for.get();
+        let long_enough = since + view.lease_length.get();
         if now >= long_enough {
             self.certify_polled(cx, evidence.vouchers, subject);
         } else if subject.suspended_since(&view).is_some() {

@@ -79,7 +79,7 @@ impl VoterEvidence<'_> {
     ) -> bool {
         let ended = subject.id == cx.identity.id
             || self.observations.sight(subject).is_some_and(|observed| observed.outlived);
-        let name = view.electorate.voters.get(asker);
+        let name = view.voter_config.voters.get(asker);
         let heard = name.is_some_and(|name| self.observations.heard_since(asker, name).is_some());
         let cut = (!heard && *asker != cx.identity.storage) || self.is_recovering(cx, view);
         cut && !ended
@@ -90,7 +90,7 @@ impl VoterEvidence<'_> {
     /// Whether this voter is recovering from a partition (D6): some voters have only just come
     /// back, and there is no majority without them. Other nodes may not have been heard again yet.
     pub(super) fn is_recovering(self, cx: &Context, view: &View) -> bool {
-        let voters = &view.electorate.voters;
+        let voters = &view.voter_config.voters;
         let since = |voter: &StorageId| self.observations.heard_since(voter, voters.get(voter)?);
         let recent =
             |since: Duration| cx.now.boot < since + RECOVERY_INTERVALS * cx.settings.interval;
@@ -127,7 +127,7 @@ impl VoterEvidence<'_> {
             _ => Duration::ZERO,
         };
         let silent_ms = u32::try_from(silent.as_millis()).unwrap_or(u32::MAX);
-        cx.send(voter, Message::Testimony { question, opinion, silent_ms });
+        cx.send(voter, Message::ObserverReply { question, opinion, silent_ms });
     }
 }
 

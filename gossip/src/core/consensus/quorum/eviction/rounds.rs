@@ -150,13 +150,16 @@ impl Eviction {
         // Evictions are making progress, so the first voter gets its head start again. Other views
         // do not restart that wait, or an eviction that the first voter cannot propose would be
         // starved by lease requests.
-        if self.eviction_ready.is_some() && before.is_none_or(|before| before.gone != view.gone) {
+        if self.eviction_ready.is_some()
+            && before.is_none_or(|before| before.tombstones != view.tombstones)
+        {
             self.eviction_ready = None;
         }
         let suspensions_changed = before.is_some_and(|before| before.suspended != view.suspended);
         // Evictions do not restart the wait of a suspension, which they would starve.
         if self.suspension_ready.is_some()
-            && before.is_none_or(|before| suspensions_changed && before.gone == view.gone)
+            && before
+                .is_none_or(|before| suspensions_changed && before.tombstones == view.tombstones)
         {
             self.suspension_ready = None;
         }
@@ -207,5 +210,5 @@ impl Eviction {
 /// Whether a subject owns a lease or votes. Such subjects go first if there is no room for all.
 pub(super) fn is_urgent(view: &View, subject: &Subject) -> bool {
     view.leases.iter().any(|(_, grant)| grant.owner.id == subject.id)
-        || view.electorate.voters.iter().any(|(_, name)| *name == subject.id)
+        || view.voter_config.voters.iter().any(|(_, name)| *name == subject.id)
 }

@@ -155,7 +155,7 @@ impl Eviction {
         round.queries.push_front((question, now));
         round.queries.truncate(QUERIES_MAX);
         self.last_query = question;
-        cx.send_voters(view, &Message::Ask { question, subject: subject.clone() });
+        cx.send_voters(view, &Message::Query { question, subject: subject.clone() });
     }
 
     pub(crate) fn on_query(
@@ -167,7 +167,7 @@ impl Eviction {
         subject: &Subject,
     ) {
         let Some(view) = cx.voting() else { return };
-        if !view.electorate.votes(&from) {
+        if !view.voter_config.votes(&from) {
             return;
         }
         let answer = match evidence.opinion(cx, view, subject) {
@@ -198,7 +198,7 @@ impl Eviction {
         of: &Subject,
         answer: Opinion,
     ) {
-        if cx.voting().is_some_and(|view| view.electorate.votes(&from))
+        if cx.voting().is_some_and(|view| view.voter_config.votes(&from))
             && let Some(round) = self.rounds.get_mut(of)
             && let Some((_, asked)) = round.queries.iter().find(|(number, _)| *number == query)
             && round.answers.get(&from).is_none_or(|(_, known)| known <= asked)

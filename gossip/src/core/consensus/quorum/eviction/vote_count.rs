@@ -11,7 +11,7 @@ impl SuspicionRound {
     /// Whether a majority of the voters gave this answer to queries that are still fresh (D1).
     pub(super) fn has_majority(&self, cx: &Context, view: &View, opinion: Opinion) -> bool {
         let since = cx.now.boot.saturating_sub(cx.settings.answer_max);
-        majority(&view.electorate.voters, |voter| {
+        majority(&view.voter_config.voters, |voter| {
             self.answers
                 .get(voter)
                 .is_some_and(|(answer, asked)| *answer == opinion && *asked >= since)
@@ -22,7 +22,7 @@ impl SuspicionRound {
     pub(super) fn is_certified(&self, view: &View, since: Epoch) -> bool {
         // Silences at different times do not add up: a voter that has heard the subject since does
         // not count (D7).
-        majority(&view.electorate.voters, |voter| {
+        majority(&view.voter_config.voters, |voter| {
             self.certificates.get(voter) == Some(&since) && !self.is_heard_by(voter)
         })
     }

@@ -156,13 +156,14 @@ impl Leases {
     ) {
         // A request for the current length would never complete, since no view follows from it. It
         // would stay pending and undo a later change by another node.
-        if cx.view().is_some_and(|view| view.vouch_for == length) {
+        if cx.view().is_some_and(|view| view.lease_length == length) {
             self.pending.retain(|p| {
-                !matches!(p.kind, RequestKind::SetVouch { .. }) || p.kind.raises_to().is_some()
+                !matches!(p.kind, RequestKind::SetLeaseLength { .. })
+                    || p.kind.raises_to().is_some()
             });
             cx.emit(Event::RequestDenied { reason: Denial::Unchanged });
         } else {
-            self.submit(cx, status, RequestKind::SetVouch { length });
+            self.submit(cx, status, RequestKind::SetLeaseLength { length });
         }
     }
 
@@ -170,7 +171,7 @@ impl Leases {
     pub(crate) fn submit(&mut self, cx: &mut Context, status: QuorumStatus, kind: RequestKind) {
         self.pending.retain(|earlier| !replaces(&kind, &earlier.kind));
         let number = self.next_number();
-        let voters = cx.view().map(|view| view.electorate.voters.clone());
+        let voters = cx.view().map(|view| view.voter_config.voters.clone());
         self.pending.push(PendingRequest { number, kind, voters, since: cx.now.boot });
         self.send_now(cx, status);
     }
@@ -372,8 +373,8 @@ impl Leases {
             return;
         };
         // A request that was made before the first view refers to the voters of that view.
-        let voters = request.voters.get_or_insert_with(|| view.electorate.voters.clone());
-        if view.electorate.next.is_none() && *voters != view.electorate.voters {
+        let voters = request.voters.get_or_insert_with(|| view.voter_config.voters.clone());
+        if view.voter_config.next.is_none() && *voters != view.voter_config.voters {
             self.deny(cx, Denial::Overtaken, PendingRequest::changes_voters);
         }
     }
@@ -424,7 +425,7 @@ impl Leases {
             self.tries += 1;
             self.tried_since = Some(now);
         }
-        let voters = &view.electorate.voters;
+        let voters = &view.voter_config.voters;
         let turn = (self.first_voter + self.tries) % voters.len().max(1);
         let Some(&voter) = voters.keys().nth(turn) else {
             return;
@@ -432,7 +433,7 @@ impl Leases {
         for (number, kind) in requests {
             let may_lapse =
                 matches!(kind, RequestKind::Change { .. }) || kind.raises_to().is_some();
-            let request = Message::Request { owner: cx.identity.clone(), number, wish: kind };
+            let request = Message::Request { owner: cx.identity.clone(), number, kind };
             if may_lapse {
                 // After a slow write, it might leave when it has been denied already.
                 cx.send_at_once(Recipient::Voter(voter), request);
@@ -460,7 +461,7 @@ impl Leases {
                 let kind = RequestKind::Acquire { lease: lease.clone() };
                 cx.send_voters(
                     &view,
-                    &Message::Request { owner: cx.identity.clone(), number, wish: kind },
+                    &Message::Request { owner: cx.identity.clone(), number, kind },
                 );
                 *left -= 1;
                 *not_before = cx.now.boot + cx.settings.ballot_timeout;
@@ -494,9 +495,9 @@ impl Leases {
         }
         // Name the current voter configuration each time, since a request may outlive the one that
         // it began under.
-        let is_joint = view.electorate.next.is_some();
+        let is_joint = view.voter_config.next.is_some();
         for request in self.pending.iter().filter(|it| !it.has_expired(now, is_joint)) {
-            requests.push((request.number, request.kind.clone().bound_to(view.electorate.since)));
+            requests.push((request.number, request.kind.clone().bound_to(view.voter_config.since)));
         }
         requests
     }
@@ -509,7 +510,7 @@ impl Leases {
             return;
         }
         let Some(view) = cx.view() else { return };
-        let first_up = view.electorate.voters.iter().position(|(storage, name)| {
+        let first_up = view.voter_config.voters.iter().position(|(storage, name)| {
             !view.suspended.contains(name)
                 && (*storage == cx.identity.storage || observations.trusts(storage, name))
         });
@@ -537,14 +538,14 @@ impl PendingRequest {
     }
 
     fn is_done(&self, own: &Identity, view: &View) -> bool {
-        let config = &view.electorate;
+        let config = &view.voter_config;
         match &self.kind {
-            RequestKind::Leave => view.is_gone(&own.id, own.incarnation),
-            RequestKind::SetVouch { length } => match self.kind.raises_to() {
+            RequestKind::Leave => view.has_tombstone(&own.id, own.incarnation),
+            RequestKind::SetLeaseLength { length } => match self.kind.raises_to() {
                 Some(version) => view.cluster_version() >= version,
-                None => view.vouch_for == *length,
+                None => view.lease_length == *length,
             },
-            RequestKind::Unseal { .. } => config.next.is_none(),
+            RequestKind::AbortJoint { .. } => config.next.is_none(),
             // The same names may stand for new storage ids, so the ids must have changed. An abort
             // changes neither.
             RequestKind::Change { voters, .. } => {
@@ -560,11 +561,11 @@ impl PendingRequest {
 
 /// Whether two requests are about the same thing, so that the later one replaces the earlier.
 fn replaces(later: &RequestKind, earlier: &RequestKind) -> bool {
-    use RequestKind::{Change, SetVouch, Unseal};
+    use RequestKind::{AbortJoint, Change, SetLeaseLength};
     match (later, earlier) {
-        (Change { .. } | Unseal { .. }, Change { .. } | Unseal { .. }) => true,
+        (Change { .. } | AbortJoint { .. }, Change { .. } | AbortJoint { .. }) => true,
         // This kind stands for two requests: another lease length, and a higher cluster version.
-        (SetVouch { .. }, SetVouch { .. }) => {
+        (SetLeaseLength { .. }, SetLeaseLength { .. }) => {
             later.raises_to().is_some() == earlier.raises_to().is_some()
         }
         _ => std::mem::discriminant(later) == std::mem::discriminant(earlier),

@@ -60,11 +60,13 @@ impl RequestQueue {
         if acquires && !can_follow(owner, &view) {
             return;
         }
-        // Once the floor has passed an incarnation, its tombstone may have been dropped. It gets a
-        // lease only if this voter hears it.
-        let passed = acquires && view.floor >= Some(owner.incarnation);
+        // Once the low-water mark has passed an incarnation, its tombstone may have been dropped.
+        // It gets a lease only if this voter hears it.
+        let passed = acquires && view.low_water_mark >= Some(owner.incarnation);
         let forgotten = passed && observations.identity(&owner.id).as_ref() != Some(owner);
-        if forgotten || view.is_gone(&owner.id, owner.incarnation) || view.outranks(owner).is_some()
+        if forgotten
+            || view.has_tombstone(&owner.id, owner.incarnation)
+            || view.outranks(owner).is_some()
         {
             // The sender does not know yet that it needs a new incarnation. The newest view tells
             // it.
@@ -78,12 +80,12 @@ impl RequestQueue {
         let refused = match (kind.raises_to(), kind) {
             // The cluster would lose a voter that does not support the version.
             (Some(version), _) => !voters_support(cx, observations, &view, version),
-            (None, RequestKind::SetVouch { length }) => {
-                cx.settings.check_vouch(length.get()).is_err()
+            (None, RequestKind::SetLeaseLength { length }) => {
+                cx.settings.check_lease_length(length.get()).is_err()
             }
             _ => false,
         };
-        if refused || kind.is_stale(view.electorate.since) {
+        if refused || kind.is_stale(view.voter_config.since) {
             return;
         }
         match kind {
@@ -176,7 +178,7 @@ impl RequestQueue {
                 && kind.raises_to().is_none_or(
                     |version| voters_support(cx, observations, view, version)
                 )
-                && !kind.is_stale(view.electorate.since)
+                && !kind.is_stale(view.voter_config.since)
                 // Another process of the same name may own a lease, which this request must not end
                 // (I2).
                 && view.outranks(owner).is_none();
@@ -292,8 +294,8 @@ impl Request {
             RequestKind::Leave => {
                 Delta::Leave(Subject { id: owner.id, incarnation: owner.incarnation })
             }
-            RequestKind::SetVouch { length } => Delta::SetVouch(*length),
-            RequestKind::Unseal { .. } => Delta::Unseal,
+            RequestKind::SetLeaseLength { length } => Delta::SetLeaseLength(*length),
+            RequestKind::AbortJoint { .. } => Delta::AbortJoint,
             RequestKind::Change { .. } => return None,
         })
     }
@@ -307,8 +309,8 @@ fn voters_support(
     view: &View,
     version: Minor,
 ) -> bool {
-    version <= Minor::LEVEL
-        && view.electorate.voters.iter().all(|(storage, name)| {
+    version <= Minor::CLUSTER_VERSION
+        && view.voter_config.voters.iter().all(|(storage, name)| {
             if *storage == cx.identity.storage {
                 return true;
             }
@@ -328,10 +330,10 @@ fn can_follow(process: &Identity, view: &View) -> bool {
 /// The reply to the requesting node. `None` if a retry may succeed, or if the next view is answer
 /// enough.
 fn denial(reason: Inapplicable) -> Option<Denial> {
-    use Inapplicable::{Barred, EarlierLife, Full, Held, Moot, Sealed, Votes};
+    use Inapplicable::{Barred, EarlierIncarnation, Full, Held, Joint, Moot, Voter};
     match reason {
         Full => Some(Denial::Full),
-        EarlierLife => Some(Denial::EarlierLife),
-        Votes | Moot | Barred | Held | Sealed => None,
+        EarlierIncarnation => Some(Denial::EarlierIncarnation),
+        Voter | Moot | Barred | Held | Joint => None,
     }
 }

@@ -69,7 +69,7 @@ impl Waiters {
             let is_granted = view.leases.get(lease).is_some_and(|Grant { owner, .. }| {
                 owner.id == *id && owner.incarnation >= *incarnation
             });
-            !is_granted && !view.is_gone(id, *incarnation)
+            !is_granted && !view.has_tombstone(id, *incarnation)
         });
         self.freed.retain(|lease, _| !view.leases.contains(lease));
         let Some(before) = before else { return };
@@ -77,7 +77,7 @@ impl Waiters {
             if view.leases.contains(lease) {
                 continue;
             }
-            let by_eviction = view.is_gone(&owner.id, owner.incarnation);
+            let by_eviction = view.has_tombstone(&owner.id, owner.incarnation);
             self.freed.insert(lease.clone(), Freed { at: now, grantable: None, by_eviction });
             // A lease that is never requested again would otherwise stay here for ever.
             if self.freed.len() > Self::MAX
@@ -154,7 +154,7 @@ mod tests {
             storage: StorageId([1; 16]),
         };
         let free =
-            InitialVoters { voters, vouch_for: LeaseLength::clamped(Duration::from_secs(1)) }
+            InitialVoters { voters, lease_length: LeaseLength::clamped(Duration::from_secs(1)) }
                 .view();
         let mut waiters = Waiters::default();
         for job in 0..1_000_u64 {

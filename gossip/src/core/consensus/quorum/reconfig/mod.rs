@@ -80,7 +80,7 @@ impl Reconfig {
 
     /// Schedules the first report if the newly stored configuration is joint.
     pub(super) fn start(&mut self, view: &View, now: Duration) {
-        self.due = view.electorate.next.is_some().then_some(now);
+        self.due = view.voter_config.next.is_some().then_some(now);
     }
 
     pub(super) fn due(&self) -> Option<Duration> {
@@ -99,7 +99,7 @@ impl Reconfig {
             return cx.send(to, Message::Denied { number, reason: Denial::Voters });
         }
         // The requester repeats its request, which must not discard the replies so far.
-        if view.electorate.next.is_some()
+        if view.voter_config.next.is_some()
             || self.candidates.as_ref().is_some_and(|c| c.names == *names)
         {
             return;
@@ -157,7 +157,7 @@ impl Reconfig {
 
     pub(super) fn on_enlisted(&mut self, cx: &Context, storage: StorageId, name: &NodeId) {
         if let Some(view) = cx.view()
-            && let Some(next) = &view.electorate.next
+            && let Some(next) = &view.voter_config.next
             && next.contains(&storage)
         {
             self.present.insert(storage);
@@ -179,11 +179,11 @@ impl Reconfig {
         observations: &dyn Observations,
         view: &View,
     ) -> Option<Delta> {
-        let Some(next) = &view.electorate.next else {
+        let Some(next) = &view.voter_config.next else {
             return self.enter_joint(cx, observations, view);
         };
         let now = cx.now.boot;
-        let joint = view.electorate.since;
+        let joint = view.voter_config.since;
         let ago = |intervals: u32| now.saturating_sub(intervals * cx.settings.interval);
         let reported = |voter: &StorageId, within| {
             self.reported_at.get(voter).is_some_and(|at| *at >= ago(within))
@@ -201,8 +201,8 @@ impl Reconfig {
         };
         // The new voters first get time to learn of the joint configuration and to report.
         let lost = self.stored_at.boot <= ago(LOST_INTERVALS) && !majority(next, alive);
-        let deadline = self.stored_at.plus(ABORT_AFTER_LEASES * view.vouch_for.get());
-        let may_switch = majority(&view.electorate.voters, certified) && majority(next, stored);
+        let deadline = self.stored_at.plus(ABORT_AFTER_LEASES * view.lease_length.get());
+        let may_switch = majority(&view.voter_config.voters, certified) && majority(next, stored);
         if !may_switch && !lost && !deadline.passed_on_both(cx.now.into()) {
             return None;
         }
@@ -212,10 +212,10 @@ impl Reconfig {
             return None;
         }
         if !may_switch {
-            return Some(Delta::Unseal);
+            return Some(Delta::AbortJoint);
         }
         self.probe_next_voters(cx, next);
-        majority(next, |voter| self.present.contains(voter)).then_some(Delta::Change)
+        majority(next, |voter| self.present.contains(voter)).then_some(Delta::LeaveJoint)
     }
 
     /// The delta that enters the joint configuration, once all candidates have replied.
@@ -240,8 +240,8 @@ impl Reconfig {
         if found.len() < names.len() {
             return None;
         }
-        if *found != view.electorate.voters {
-            return Some(Delta::Seal(found.clone()));
+        if *found != view.voter_config.voters {
+            return Some(Delta::EnterJoint(found.clone()));
         }
         // Without a denial the requester would keep retrying, and undo the next change that another
         // node requests.
@@ -279,7 +279,7 @@ impl Reconfig {
         let now = cx.now.boot;
         let own = cx.identity.storage;
         let Some(view) = cx.view() else { return };
-        let config = &view.electorate;
+        let config = &view.voter_config;
         let next = match &config.next {
             Some(next) if config.vouches(&own) && !cx.hard_state.is_broken() => next,
             _ => {
@@ -294,8 +294,10 @@ impl Reconfig {
         // Only the old voters certify, because only their vouchers can date from before the joint
         // configuration.
         let certifies = self.vouchers_expire.passed_on_both(cx.now.into()) && config.votes(&own);
-        let message =
-            Message::Sealed { epoch: view.epoch, certified: certifies.then_some(config.since) };
+        let message = Message::JointProgress {
+            epoch: view.epoch,
+            certified: certifies.then_some(config.since),
+        };
         // A voter may be in both sets, and gets one report.
         for voter in config.voters.keys().chain(next.keys()).copied().collect::<BTreeSet<_>>() {
             cx.send(Recipient::Voter(voter), message.clone());
@@ -310,8 +312,8 @@ impl Reconfig {
         certified: Option<Epoch>,
     ) {
         if let Some(view) = cx.view()
-            && view.electorate.next.is_some()
-            && view.electorate.vouches(&from)
+            && view.voter_config.next.is_some()
+            && view.voter_config.vouches(&from)
         {
             // The newer of two reports counts, in whatever order they arrive.
             let known = self.progress.entry(from).or_insert((at, certified));

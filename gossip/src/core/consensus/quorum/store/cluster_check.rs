@@ -41,14 +41,14 @@ impl ClusterCheck {
     ) -> Result<(), Mismatch> {
         let is_verified = self.may_write(own);
         match (own, stored) {
-            (Some(own), Some(stored)) if own.genesis != stored.genesis && is_verified => {
-                Err(Mismatch::Replaced(stored.genesis))
+            (Some(own), Some(stored)) if own.cluster_id != stored.cluster_id && is_verified => {
+                Err(Mismatch::Replaced(stored.cluster_id))
             }
-            (Some(own), Some(stored)) if own.genesis != stored.genesis => {
-                Err(Mismatch::WrongStore(own.genesis))
+            (Some(own), Some(stored)) if own.cluster_id != stored.cluster_id => {
+                Err(Mismatch::WrongStore(own.cluster_id))
             }
             (_, Some(stored)) => {
-                self.seen = Some(stored.genesis);
+                self.seen = Some(stored.cluster_id);
                 self.lacking_since = None;
                 Ok(())
             }
@@ -57,7 +57,7 @@ impl ClusterCheck {
                 let has_waited = sent >= lacking_since + grace.min(WAIT_MAX);
                 // Voters with disks will never write a record.
                 if has_waited || !own.epoch.is_from_store() {
-                    return Err(Mismatch::WrongStore(own.genesis));
+                    return Err(Mismatch::WrongStore(own.cluster_id));
                 }
                 Ok(())
             }
@@ -67,7 +67,7 @@ impl ClusterCheck {
 
     /// Whether a node with this view may write to the store.
     pub(super) fn may_write(&self, own: Option<&View>) -> bool {
-        own.is_none_or(|own| self.seen == Some(own.genesis))
+        own.is_none_or(|own| self.seen == Some(own.cluster_id))
     }
 
     pub(super) fn lacking_since(&self) -> Option<Duration> {

@@ -80,7 +80,7 @@ impl EndedVoters {
         if registration.retired {
             return None;
         }
-        let votes = record.view.as_ref()?.electorate.vouches(&storage);
+        let votes = record.view.as_ref()?.voter_config.vouches(&storage);
         // A lost record may lack views with longer leases.
         let is_due =
             !record.is_lost() && vouchers_expire(cx, record, proved).passed_on_both(cx.now.into());
@@ -91,7 +91,7 @@ impl EndedVoters {
 
 /// When all vouchers that were given before `ended` have expired.
 fn vouchers_expire(cx: &Context, record: &Record, ended: Moment) -> Moment {
-    let stored = cx.hard_state.stored().vouch_for_max.map(LeaseLength::get);
-    let longest = record.longest_lease().max(stored).unwrap_or(cx.settings.vouch_for.get());
+    let stored = cx.hard_state.stored().lease_length_max.map(LeaseLength::get);
+    let longest = record.longest_lease().max(stored).unwrap_or(cx.settings.lease_length.get());
     ended.plus(with_drift(longest, cx.settings.rho))
 }

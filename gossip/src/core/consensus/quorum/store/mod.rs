@@ -247,7 +247,7 @@ impl StoreEngine {
         let is_new = cx.epoch() < Some(view.epoch);
         if is_new
             && view.epoch == self.record.last_takeover
-            && view.electorate.votes(&cx.identity.storage)
+            && view.voter_config.votes(&cx.identity.storage)
         {
             self.client.counters.takeovers += 1;
             cx.emit(Event::TakenOver { epoch: view.epoch });
@@ -311,7 +311,7 @@ fn fits(record: &Record, own: Option<&View>) -> bool {
 }
 
 fn is_voter(cx: &Context) -> bool {
-    cx.view().is_some_and(|view| view.electorate.vouches(&cx.identity.storage))
+    cx.view().is_some_and(|view| view.voter_config.vouches(&cx.identity.storage))
 }
 
 /// Requests.
@@ -321,7 +321,7 @@ impl StoreEngine {
     pub(super) fn run(&mut self, cx: &mut Context, decides: bool) {
         let now = cx.now.boot;
         self.note_wall_clock(cx.now.wall, now);
-        let configuration = self.newest_view(cx).map(|view| view.electorate.since);
+        let configuration = self.newest_view(cx).map(|view| view.voter_config.since);
         self.ended.review_order(cx, &self.record, configuration);
         if let Some(current) = &self.current
             && (now >= current.expires || cx.epoch() > current.epoch)
@@ -450,7 +450,7 @@ impl StoreEngine {
     /// Whether a delta may be proposed. Next voters must be registered, so that a takeover waits
     /// for their grace periods.
     pub(super) fn allows(&self, delta: &Delta) -> bool {
-        let Delta::Seal(next) = delta else { return true };
+        let Delta::EnterJoint(next) = delta else { return true };
         // Without a current record, proposing only causes a read, after which this is checked
         // again.
         self.current.is_none() || next.keys().all(|voter| self.is_registered(voter))

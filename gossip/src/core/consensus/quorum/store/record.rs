@@ -134,7 +134,8 @@ impl Record {
             Some((&format, _)) if format > FORMAT => return Err(RecordError::Newer),
             _ => return Err(RecordError::Corrupt),
         };
-        if record.view.as_ref().is_some_and(|view| view.cluster_version() > Minor::LEVEL) {
+        if record.view.as_ref().is_some_and(|view| view.cluster_version() > Minor::CLUSTER_VERSION)
+        {
             return Err(RecordError::Newer);
         }
         if record.is_plausible() { Ok(record) } else { Err(RecordError::Corrupt) }
@@ -144,7 +145,7 @@ impl Record {
         // Each decision has made one view, so there cannot be more of them than the epoch says.
         let decided = self.epoch().map_or(0, Epoch::get);
         let complete = match &self.view {
-            Some(view) => !view.electorate.voters.is_empty(),
+            Some(view) => !view.voter_config.voters.is_empty(),
             // Otherwise the record would allow a takeover at once, as only the initial one may.
             None => self.is_lost(),
         };
@@ -175,7 +176,7 @@ impl Record {
             Some(voter) != ended && self.voters.get(voter).is_none_or(|voter| !voter.retired)
         };
         !self.is_lost()
-            && self.view.as_ref().is_none_or(|view| !majority(&view.electorate.voters, active))
+            && self.view.as_ref().is_none_or(|view| !majority(&view.voter_config.voters, active))
     }
 
     /// The longest grace period of a registered process that has not retired.
@@ -187,7 +188,7 @@ impl Record {
     /// The longest lease length for which a voter may have given a voucher since the last takeover.
     /// `None` without a view.
     pub(super) fn longest_lease(&self) -> Option<Duration> {
-        let current = self.view.as_ref()?.vouch_for.get();
+        let current = self.view.as_ref()?.lease_length.get();
         Some(match self.voters.get(&LONGEST_LEASE) {
             // A voter of 0.3.0 may have made further changes since the note.
             Some(note) => {
@@ -214,11 +215,11 @@ impl Record {
         let before = self.view.as_ref()?;
         let view = before.after(&delta).ok()?;
         let mut next = self.clone();
-        if view.electorate.since != before.electorate.since {
+        if view.voter_config.since != before.voter_config.since {
             // Former voters and candidates that were not chosen must not lengthen the wait of a
             // takeover.
             next.voters
-                .retain(|voter, _| *voter == LONGEST_LEASE || view.electorate.vouches(voter));
+                .retain(|voter, _| *voter == LONGEST_LEASE || view.voter_config.vouches(voter));
         }
         if lease_length_of(&delta).is_some() {
             // 0.3.0 reads no further field, but ignores a retired registration.
@@ -241,7 +242,7 @@ impl Record {
         if next.voters.is_full() {
             next.voters.retain(|voter, _| {
                 *voter == LONGEST_LEASE
-                    || self.view.as_ref().is_some_and(|view| view.electorate.vouches(voter))
+                    || self.view.as_ref().is_some_and(|view| view.voter_config.vouches(voter))
             });
         }
         let fits = next.voters.insert(storage, registration);
@@ -254,7 +255,9 @@ impl Record {
 /// version, and then sets none.
 fn lease_length_of(delta: &Delta) -> Option<Duration> {
     match delta {
-        Delta::SetVouch(length) if length.cluster_version() == Minor::FIRST => Some(length.get()),
+        Delta::SetLeaseLength(length) if length.cluster_version() == Minor::FIRST => {
+            Some(length.get())
+        }
         _ => None,
     }
 }

@@ -168,7 +168,7 @@ pub(super) fn take_over(
     let before = before.cloned().unwrap_or_else(|| {
         // Zero stands for "no cluster id" on the wire.
         let id = ClusterId(cx.rng.word().max(1));
-        View::genesis(id, Voters::default(), cx.settings.vouch_for.at(Minor::LEVEL))
+        View::first(id, Voters::default(), cx.settings.lease_length.at(Minor::CLUSTER_VERSION))
     });
     let clock = wall.map_or(0, |wall| wall.as_millis().min(CLOCK_EPOCH_MAX.into()) as u64);
     let epoch = before
@@ -183,7 +183,7 @@ pub(super) fn take_over(
     // No node is in quorum any more, so all handles are invalid and the leases can be freed.
     let view = View {
         epoch,
-        electorate: VoterConfig { since: epoch, voters, next: None },
+        voter_config: VoterConfig { since: epoch, voters, next: None },
         suspended: Table::default(),
         leases: Table::default(),
         ..before

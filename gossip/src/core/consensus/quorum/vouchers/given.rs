@@ -35,10 +35,10 @@ impl Vouching {
         whom: &Identity,
         receipt: Moment,
     ) -> bool {
-        if !view.electorate.vouches(own) || !view.is_good(&whom.id, whom.incarnation) {
+        if !view.voter_config.vouches(own) || !view.is_good(&whom.id, whom.incarnation) {
             return false;
         }
-        let until = receipt.plus(view.vouch_for.get());
+        let until = receipt.plus(view.lease_length.get());
         // An earlier voucher may have been longer, and its holder still relies on it (V1).
         let known = self.until.entry(key(whom)).or_insert(until);
         *known = known.latest(until);

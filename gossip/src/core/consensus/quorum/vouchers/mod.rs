@@ -59,7 +59,7 @@ impl Vouchers {
         let mut vouchers = Self {
             given: Vouching::new(
                 cx.now.into(),
-                cx.hard_state.stored().vouch_for_max.map(LeaseLength::get),
+                cx.hard_state.stored().lease_length_max.map(LeaseLength::get),
             ),
             received: Vouched::default(),
             lifecycle: Lifecycle::default(),
@@ -157,7 +157,7 @@ impl Vouchers {
         voter: &StorageId,
     ) -> Option<MissingVoucher> {
         let (view, now) = (cx.view()?, cx.now.into());
-        if !self.are_expected(leases) || self.received.counts(voter, view.electorate.since, now) {
+        if !self.are_expected(leases) || self.received.counts(voter, view.voter_config.since, now) {
             return None;
         }
         let is_entitled = self.is_entitled(cx, leases);
@@ -188,7 +188,7 @@ impl Vouchers {
         let given = self.given.vouch(view, &cx.identity.storage, to, receipt);
         // A node that does not support the cluster version still gets vouchers, and must be able to
         // decode them.
-        given.then_some((view.electorate.since, view.vouch_for.at(Minor::FIRST)))
+        given.then_some((view.voter_config.since, view.lease_length.at(Minor::FIRST)))
     }
 
     pub(super) fn receive(
@@ -247,10 +247,14 @@ impl Vouchers {
     /// have been dropped since.
     ///
     /// An incarnation that was in quorum treats itself as evicted. Any other never enters the
-    /// quorum, and the node must restart above the floor; the result is true then.
-    pub(super) fn on_floor_passed_unseen(&mut self, cx: &mut Context, leases: &mut Leases) -> bool {
+    /// quorum, and the node must restart above the low-water mark; the result is true then.
+    pub(super) fn on_low_water_mark_passed_unseen(
+        &mut self,
+        cx: &mut Context,
+        leases: &mut Leases,
+    ) -> bool {
         self.on_refused(cx, leases);
-        self.lifecycle.on_floor_passed();
+        self.lifecycle.on_low_water_mark_passed();
         !self.lifecycle.has_ended()
     }
 

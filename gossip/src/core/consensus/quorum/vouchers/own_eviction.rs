@@ -15,21 +15,21 @@ pub(crate) struct Lifecycle {
     evicted_in: Option<Epoch>,
     /// Whether this incarnation, which was never in quorum, may be at or below the low-water mark:
     /// it was evicted and its tombstone dropped, or it started too low.
-    below_floor: bool,
+    below_low_water_mark: bool,
     /// Whether a majority has ever vouched for this incarnation.
     was_in_quorum: bool,
-    /// Whether this incarnation has stored a view whose floor is below it, so that it did not start
-    /// too low.
-    above_floor: bool,
-    /// The epoch of the first view stored here that has the current floor.
-    floor_since: Option<Epoch>,
+    /// Whether this incarnation has stored a view whose low-water mark is below it, so that it did
+    /// not start too low.
+    above_low_water_mark: bool,
+    /// The epoch of the first view stored here that has the current low-water mark.
+    low_water_mark_since: Option<Epoch>,
 }
 
 impl Lifecycle {
     /// Records whether a view that is about to be written evicts this incarnation. A later view
     /// without the tombstone may replace it before the write.
     pub(super) fn on_learned(&mut self, own: &Identity, view: &View) {
-        if let Some(tombstone) = view.gone.get(&own.id)
+        if let Some(tombstone) = view.tombstones.get(&own.id)
             && tombstone.cause == Cause::Dead
             && own.incarnation <= tombstone.incarnation
         {
@@ -37,14 +37,14 @@ impl Lifecycle {
         }
     }
 
-    /// Tracks the floor, and ends this incarnation if the stored view or an earlier one evicts it.
-    /// An eviction is final, even if its tombstone has been dropped since (S2).
+    /// Tracks the low-water mark, and ends this incarnation if the stored view or an earlier one
+    /// evicts it. An eviction is final, even if its tombstone has been dropped since (S2).
     pub(super) fn on_stored(&mut self, own: &Identity, before: Option<&View>, view: &View) {
         self.ended |= self.evicted_in.is_some_and(|epoch| epoch <= view.epoch);
-        if before.is_none_or(|before| before.floor != view.floor) {
-            self.floor_since = Some(view.epoch);
+        if before.is_none_or(|before| before.low_water_mark != view.low_water_mark) {
+            self.low_water_mark_since = Some(view.epoch);
         }
-        self.above_floor |= view.floor < Some(own.incarnation);
+        self.above_low_water_mark |= view.low_water_mark < Some(own.incarnation);
     }
 
     pub(super) fn on_in_quorum(&mut self) {
@@ -58,42 +58,59 @@ impl Lifecycle {
     }
 
     /// Records that the low-water mark has passed this incarnation in a view that it has skipped.
-    pub(super) fn on_floor_passed(&mut self) {
-        self.below_floor |= !self.ended;
+    pub(super) fn on_low_water_mark_passed(&mut self) {
+        self.below_low_water_mark |= !self.ended;
     }
 
     pub(super) fn has_ended(&self) -> bool {
         self.ended
     }
 
-    pub(super) fn is_below_floor(&self) -> bool {
-        self.below_floor
+    pub(super) fn is_below_low_water_mark(&self) -> bool {
+        self.below_low_water_mark
     }
 
-    pub(crate) fn floor_since(&self) -> Epoch {
-        self.floor_since.unwrap_or(Epoch::GENESIS)
+    pub(crate) fn low_water_mark_since(&self) -> Epoch {
+        self.low_water_mark_since.unwrap_or(Epoch::FIRST)
     }
 
-    /// The incarnation must have been in quorum or above a floor before. Views decide every
-    /// eviction and leave, so it would then have noticed its own.
-    pub(crate) fn outlives_floor(&self, cx: &Context, floor: Incarnation) -> bool {
+    /// The incarnation must have been in quorum or above a low-water mark before. Views decide
+    /// every eviction and leave, so it would then have noticed its own.
+    pub(crate) fn outlives_low_water_mark(
+        &self,
+        cx: &Context,
+        low_water_mark: Incarnation,
+    ) -> bool {
         let Identity { id, incarnation, .. } = &cx.identity;
         let Some(view) = cx.view() else { return false };
-        let outlived = view.floor >= Some(floor) && !view.is_gone(id, *incarnation);
-        !self.ended && !self.below_floor && (self.was_in_quorum || self.above_floor) && outlived
+        let outlived =
+            view.low_water_mark >= Some(low_water_mark) && !view.has_tombstone(id, *incarnation);
+        !self.ended
+            && !self.below_low_water_mark
+            && (self.was_in_quorum || self.above_low_water_mark)
+            && outlived
     }
 
-    /// Whether this incarnation may wait for the views that lead to a floor which it has not seen
-    /// yet.
-    pub(crate) fn may_await_floor(&self, status: QuorumStatus) -> bool {
-        let started_above = self.above_floor && !self.ended && !self.below_floor;
+    /// Whether this incarnation may wait for the views that lead to a low-water mark which it has
+    /// not seen yet.
+    pub(crate) fn may_await_low_water_mark(&self, status: QuorumStatus) -> bool {
+        let started_above = self.above_low_water_mark && !self.ended && !self.below_low_water_mark;
         status == QuorumStatus::InQuorum || (status == QuorumStatus::Unvoted && started_above)
     }
 
     pub(super) fn hash_state(&self, cx: &Context, into: &mut impl Hasher) {
-        (self.ended, self.evicted_in, self.below_floor, self.above_floor, self.was_in_quorum)
+        (
+            self.ended,
+            self.evicted_in,
+            self.below_low_water_mark,
+            self.above_low_water_mark,
+            self.was_in_quorum,
+        )
             .hash(into);
-        // `floor_since` is irrelevant while there is no floor.
-        cx.view().and_then(|view| view.floor).map(|_| self.floor_since).hash(into);
+        // `low_water_mark_since` is irrelevant while there is no low-water mark.
+        cx.view()
+            .and_then(|view| view.low_water_mark)
+            .map(|_| self.low_water_mark_since)
+            .hash(into);
     }
 }

@@ -46,13 +46,13 @@ impl Vouched {
 
     /// Records the voter configuration of a newly stored view.
     pub fn adopt(&mut self, view: &View) {
-        if self.voter_configs.last().is_some_and(|last| last.since == view.electorate.since) {
+        if self.voter_configs.last().is_some_and(|last| last.since == view.voter_config.since) {
             return;
         }
         if self.voter_configs.len() >= Self::VOTER_CONFIGS_MAX {
             self.voter_configs.remove(0);
         }
-        self.voter_configs.push(view.electorate.clone());
+        self.voter_configs.push(view.voter_config.clone());
         self.recompute();
     }
 
@@ -138,7 +138,7 @@ impl Vouched {
     /// Until when a voter vouches under the configuration that began at `since`.
     fn last_of(&self, voter: &StorageId, since: Epoch) -> Option<Moment> {
         self.vouchers
-            .range((*voter, Epoch::GENESIS)..=(*voter, since))
+            .range((*voter, Epoch::FIRST)..=(*voter, since))
             .map(|(_, voucher)| voucher.until)
             .max()
     }

@@ -30,7 +30,7 @@ impl Vouchers {
             debug_assert!(
                 status != QuorumStatus::InQuorum
                     || cx.view().is_some_and(
-                        |view| !view.is_gone(&cx.identity.id, cx.identity.incarnation)
+                        |view| !view.has_tombstone(&cx.identity.id, cx.identity.incarnation)
                     ),
                 "a node with a tombstone never enters the quorum (V5, S2)"
             );
@@ -44,7 +44,7 @@ impl Vouchers {
             leases.on_status(cx, status);
             cx.emit(Event::Standing {
                 standing: status,
-                epoch: cx.epoch().unwrap_or(Epoch::GENESIS),
+                epoch: cx.epoch().unwrap_or(Epoch::FIRST),
             });
         }
         self.due = None;
@@ -52,7 +52,7 @@ impl Vouchers {
             // Just after the lease length was increased, the length of the vouchers at hand is what
             // counts.
             let decided =
-                cx.view().map_or(Duration::ZERO, |view| usable_length(cx, view.vouch_for));
+                cx.view().map_or(Duration::ZERO, |view| usable_length(cx, view.lease_length));
             let until = self.received.until().boot;
             let warn_at =
                 until.saturating_sub(decided.min(self.received.length()) / WARNING_DIVISOR);
@@ -69,14 +69,14 @@ impl Vouchers {
     fn current_status(&self, cx: &Context, leases: &Leases) -> QuorumStatus {
         let Some(view) = cx.view() else { return QuorumStatus::Unvoted };
         // Such an incarnation may have been evicted, so no vouchers bring it into the quorum (S4).
-        if self.lifecycle.is_below_floor() {
+        if self.lifecycle.is_below_low_water_mark() {
             return QuorumStatus::Unvoted;
         }
         if self.lifecycle.has_ended() {
             return QuorumStatus::Evicted;
         }
         let Identity { id, incarnation, .. } = &cx.identity;
-        if let Some(tombstone) = view.gone.get(id)
+        if let Some(tombstone) = view.tombstones.get(id)
             && *incarnation <= tombstone.incarnation
         {
             return if tombstone.cause == Cause::Dead {

@@ -174,9 +174,9 @@ impl HealthRecord {
         let before = self.view.replace(view.clone());
         let (cx, clock) = (reader.cx, self.clock(reader.cx.now.boot));
         self.dead.retain(|_, dead| {
-            view.gone.get(&dead.id).is_some_and(|gone| gone.incarnation == dead.incarnation)
+            view.tombstones.get(&dead.id).is_some_and(|gone| gone.incarnation == dead.incarnation)
         });
-        for (id, gone) in view.gone.iter() {
+        for (id, gone) in view.tombstones.iter() {
             if !view.is_new_since(gone.epoch, before.as_deref()) {
                 continue;
             }

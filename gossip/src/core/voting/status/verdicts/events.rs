@@ -21,7 +21,7 @@ impl Verdicts {
         before: Option<&View>,
     ) {
         let mut decided = Vec::new();
-        for (id, gone) in view.gone.iter() {
+        for (id, gone) in view.tombstones.iter() {
             if view.is_new_since(gone.epoch, before) {
                 decided.push((gone.epoch, id.clone(), gone.incarnation, final_verdict(gone)));
             }
@@ -107,7 +107,9 @@ impl Verdicts {
             if has_changed {
                 cx.events.push(Event::Verdict { id: id.clone(), incarnation, verdict });
             }
-            if view.is_some_and(|view| view.gone.contains(&id) || view.suspended.contains(&id)) {
+            if view
+                .is_some_and(|view| view.tombstones.contains(&id) || view.suspended.contains(&id))
+            {
                 self.reported.insert(key, LastReport { id, incarnation, verdict: Some(verdict) });
             } else {
                 self.reported.remove(key);

@@ -47,7 +47,7 @@ impl Verdicts {
         let key = id.key();
         let incarnation = self.incarnation(membership, key);
         // A tombstone says nothing about a later incarnation.
-        if let Some(gone) = view.gone.get(id)
+        if let Some(gone) = view.tombstones.get(id)
             && incarnation.is_none_or(|known| known <= gone.incarnation)
         {
             return final_verdict(gone);
@@ -109,10 +109,10 @@ impl Verdicts {
         let shared = SharedInputs {
             in_touch,
             quorum_status,
-            voter_config: view.electorate.since,
+            voter_config: view.voter_config.since,
             full_mesh: membership.is_full_mesh(),
         };
-        let voters = &view.electorate.voters;
+        let voters = &view.voter_config.voters;
         // Every voter in touch trusts a member that no observer doubts.
         let undoubted = is_majority(in_touch.count(), voters.len());
         let inputs = Inputs { revision: cx.revision(), epoch: view.epoch, shared };
@@ -148,8 +148,8 @@ impl Verdicts {
     /// per interval.
     fn voters_in_touch(&mut self, cx: &Context, detection: &Detection, view: &View) -> InTouch {
         let now = cx.now.boot;
-        self.contacts.set_voters(view.electorate.since, view.electorate.voters.len());
-        for (at, (storage, name)) in view.electorate.voters.iter().enumerate() {
+        self.contacts.set_voters(view.voter_config.since, view.voter_config.voters.len());
+        for (at, (storage, name)) in view.voter_config.voters.iter().enumerate() {
             // A vote belongs to a storage id (I3), so a node with the voter's name and other
             // storage does not count.
             if *storage == cx.identity.storage {
@@ -184,7 +184,7 @@ impl Verdicts {
         let mut keys = self.estimates.take_dirty(round, |key| is_member(&key));
         keys.extend(doubted_by(detection).filter(is_member));
         if round.is_full {
-            let decided = view.suspended.keys().chain(view.gone.keys()).map(NodeId::key);
+            let decided = view.suspended.keys().chain(view.tombstones.keys()).map(NodeId::key);
             keys.extend(decided.filter(is_member));
             keys.extend(membership.members.doubt_targets());
             keys.extend(membership.members.reported().map(|(key, _)| key));

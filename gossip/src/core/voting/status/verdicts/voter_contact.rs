@@ -38,7 +38,7 @@ impl Contacts {
     /// Merges a report made no earlier than `written`. Ignores one for another configuration, whose
     /// voters are in another order.
     pub(crate) fn merge(&mut self, contact: &Contact, interval: Duration, written: Duration) {
-        if self.voter_config != Some(contact.electorate) {
+        if self.voter_config != Some(contact.voter_config) {
             return;
         }
         for (voter, age) in contact.ages.iter().enumerate().take(self.voters) {
@@ -52,11 +52,11 @@ impl Contacts {
 
     /// The report to send to neighbours.
     pub(crate) fn report(&self, interval: Duration, now: Duration) -> Option<Contact> {
-        let electorate = self.voter_config?;
+        let voter_config = self.voter_config?;
         // Ages are rounded up, so that forwarding never makes a bound younger.
         let ages =
             self.alive_at.map(|at| Age::at_least(at.map(|at| now.saturating_sub(at)), interval));
-        Some(Contact { electorate, ages })
+        Some(Contact { voter_config, ages })
     }
 
     /// The voters that are known to have been alive at `moment` or later.
@@ -90,14 +90,14 @@ mod tests {
     #[test]
     fn ages_beyond_the_last_voter_are_ignored() {
         let ages = [Age::at_least(Some(ms(100)), INTERVAL); VOTERS_MAX];
-        let mut five = contacts(Epoch::GENESIS);
-        five.merge(&Contact { electorate: Epoch::GENESIS, ages }, INTERVAL, ms(1_000));
+        let mut five = contacts(Epoch::FIRST);
+        five.merge(&Contact { voter_config: Epoch::FIRST, ages }, INTERVAL, ms(1_000));
         assert_eq!(five.alive_at.iter().flatten().count(), 5);
     }
 
     #[test]
     fn a_forwarded_age_is_rounded_up() {
-        let epoch = Epoch::GENESIS;
+        let epoch = Epoch::FIRST;
         let mut near = contacts(epoch);
         near.note_alive(3, ms(1_000));
         // Reported at 1,140, so 140 ms old, which rounds up to six quarters of an interval.
@@ -112,7 +112,7 @@ mod tests {
 
     #[test]
     fn circulating_reports_do_not_keep_a_dead_voter_alive() {
-        let epoch = Epoch::GENESIS;
+        let epoch = Epoch::FIRST;
         let (mut a, mut b) = (contacts(epoch), contacts(epoch));
         a.note_alive(0, ms(1_000));
         for beat in 1..100 {
@@ -126,23 +126,23 @@ mod tests {
 
     #[test]
     fn another_configuration_is_ignored_and_a_new_one_starts_empty() {
-        let mut report = contacts(Epoch::GENESIS.next());
+        let mut report = contacts(Epoch::FIRST.next());
         report.note_alive(1, ms(500));
         let report = report.report(INTERVAL, ms(500)).expect("known");
-        let mut other = contacts(Epoch::GENESIS);
+        let mut other = contacts(Epoch::FIRST);
         other.merge(&report, INTERVAL, ms(900));
         assert_eq!(other.alive_at, [None; VOTERS_MAX]);
-        other.set_voters(Epoch::GENESIS.next(), 5);
+        other.set_voters(Epoch::FIRST.next(), 5);
         other.merge(&report, INTERVAL, ms(900));
         assert_eq!(other.alive_at[1], Some(ms(900)));
-        other.set_voters(Epoch::GENESIS, 5);
+        other.set_voters(Epoch::FIRST, 5);
         assert_eq!(other.alive_at, [None; VOTERS_MAX]);
     }
 
     #[test]
     fn a_node_without_a_view_reports_nothing_and_ages_out_of_range_are_none() {
         assert_eq!(Contacts::default().report(INTERVAL, ms(1)), None);
-        let mut old = contacts(Epoch::GENESIS);
+        let mut old = contacts(Epoch::FIRST);
         old.note_alive(0, ms(0));
         let report = old.report(INTERVAL, ms(6_351)).expect("known");
         assert_eq!(report.ages[0].get(INTERVAL), None);

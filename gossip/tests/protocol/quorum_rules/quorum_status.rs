@@ -74,7 +74,7 @@ fn a_lease_is_endangered_only_while_it_is() {
         node.events().iter().filter_map(about).collect::<Vec<_>>()
     };
     told(&mut node);
-    node.learn(Delta::SetVouch(gossip::core::quorum::LeaseLength::clamped(4000 * MS)));
+    node.learn(Delta::SetLeaseLength(gossip::core::quorum::LeaseLength::clamped(4000 * MS)));
     node.write(true);
     for _ in 0..5 {
         node.pass(100 * MS);
@@ -96,7 +96,7 @@ fn a_lease_is_endangered_only_while_it_is() {
 /// that is still writing the joint configuration to its disk, or hears the new voters a little
 /// later.
 #[test]
-fn a_voucher_of_a_later_electorate_takes_nothing_from_an_earlier_one() {
+fn a_voucher_of_a_later_voter_config_takes_nothing_from_an_earlier_one() {
     let owner = || {
         let mut owner = Bench::new("x", 8, 1);
         owner.vouched();
@@ -116,7 +116,7 @@ fn a_voucher_of_a_later_electorate_takes_nothing_from_an_earlier_one() {
     });
     for stored in [false, true] {
         let mut owner = owner();
-        owner.learn(Delta::Seal(seal.clone()));
+        owner.learn(Delta::EnterJoint(seal.clone()));
         if stored {
             owner.write(true);
         }
@@ -128,7 +128,7 @@ fn a_voucher_of_a_later_electorate_takes_nothing_from_an_earlier_one() {
         assert!(!owner.events().iter().any(expired), "stored here: {stored}");
         assert!(owner.quorum.holds(&lease()).is_some());
         owner.wait(100 * MS);
-        let (since, length) = (owner.chain.electorate.since, owner.chain.vouch_for);
+        let (since, length) = (owner.chain.voter_config.since, owner.chain.lease_length);
         for number in 4..7 {
             owner.quorum.handle_voucher(disk(number), since, length, Now::from(owner.now).into());
         }

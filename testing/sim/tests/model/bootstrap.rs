@@ -161,8 +161,8 @@ struct Genesis(Scope);
 impl Genesis {
     fn start(host: u8, disk: u8, found: Durable) -> Quorum<Paxos> {
         let settings = Settings {
-            founders: (0..NAMES).map(name).collect(),
-            vouch_for: LeaseLength::clamped(LeaseLength::MIN),
+            initial_voters: (0..NAMES).map(name).collect(),
+            lease_length: LeaseLength::clamped(LeaseLength::MIN),
             rho: 0.0,
             margin: Duration::ZERO,
             interval: Duration::ZERO,
@@ -184,7 +184,7 @@ impl Genesis {
         while let Some(output) = quorum.poll_output() {
             match output {
                 // Whether the message is for one node or for all, any host may receive it.
-                Output::Send { message: message @ Message::Founding { .. }, .. } => {
+                Output::Send { message: message @ Message::Bootstrap { .. }, .. } => {
                     state.send(host, quorum.envelope(message));
                 }
                 Output::Adopted { view, .. } => {
@@ -199,8 +199,8 @@ impl Genesis {
                             quorum.envelope(Message::Snapshot { epoch, hash, len, at: 0, part }),
                         );
                     }
-                    if let Err(at) = state.begun.binary_search(&view.genesis) {
-                        state.begun.insert(at, view.genesis);
+                    if let Err(at) = state.begun.binary_search(&view.cluster_id) {
+                        state.begun.insert(at, view.cluster_id);
                     }
                 }
                 _ => {}
@@ -255,7 +255,7 @@ impl Model for Genesis {
                 let from = Recipient::Sender(addr(packet.from), Tag::default());
                 let mut envelope = packet.envelope.clone();
                 if self.0.by_majority
-                    && let Message::Founding { complete, .. } = &mut envelope.message
+                    && let Message::Bootstrap { complete, .. } = &mut envelope.message
                 {
                     // The sender and the receiver are two of three.
                     *complete = true;
@@ -312,13 +312,15 @@ const ONE: &str = "I1: one cluster is bootstrapped";
 
 /// Whether an initial voter agreed to a list that became void, and now follows the others' cluster.
 fn has_given_up(host: &Host) -> bool {
-    let bound_to = host.quorum.stored().founders.as_ref().map(InitialVoters::id);
-    host.quorum.view().is_some_and(|view| bound_to.is_some_and(|bound_to| bound_to != view.genesis))
+    let bound_to = host.quorum.stored().initial_voters.as_ref().map(InitialVoters::id);
+    host.quorum
+        .view()
+        .is_some_and(|view| bound_to.is_some_and(|bound_to| bound_to != view.cluster_id))
 }
 
 #[test]
 #[ignore = "slow: .ci/slow runs it"]
-fn genesis() {
+fn cluster_id() {
     let scope = Scope { wipes: 0, restarts: true, shown: false, by_majority: false };
     holds("genesis, restarts", Genesis(scope.clone()), None);
     holds("genesis, one disk lost, restarts", Genesis(Scope { wipes: 1, ..scope }), None);
@@ -340,7 +342,7 @@ fn genesis() {
 }
 
 #[test]
-fn genesis_by_majority() {
+fn bootstrap_by_majority() {
     caught(
         "by majority of names",
         Genesis(Scope { wipes: 1, restarts: false, shown: false, by_majority: true }),

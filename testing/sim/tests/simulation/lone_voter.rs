@@ -19,7 +19,7 @@ fn node(world: &World, host: usize) -> &Node {
 }
 
 fn cluster(world: &World, host: usize) -> Option<ClusterId> {
-    node(world, host).quorum().view().map(|view| view.genesis)
+    node(world, host).quorum().view().map(|view| view.cluster_id)
 }
 
 fn acquire(world: &mut World, host: usize) {
@@ -29,7 +29,7 @@ fn acquire(world: &mut World, host: usize) {
 }
 
 /// Starts n0 as the only initial voter, without seeds.
-fn start_founder(world: &mut World) {
+fn start_initial_voter(world: &mut World) {
     world.hosts[0].start(world.now, &world.config, Vec::new(), 1, &mut world.rng);
     world.drain(0);
 }
@@ -38,7 +38,7 @@ fn start_founder(world: &mut World) {
 fn grown(seed: u64) -> World {
     let mut world = World::new(config(100).voters(["n0"]).build().expect("valid"), 3, seed);
     world.give_disks();
-    start_founder(&mut world);
+    start_initial_voter(&mut world);
     (1..3).for_each(|host| world.start(host, 1));
     world.run_for(Duration::from_secs(3));
     let (now, names) = (
@@ -49,21 +49,21 @@ fn grown(seed: u64) -> World {
     world.drain(0);
     acquire(&mut world, 1);
     world.run_for(Duration::from_secs(4));
-    assert_eq!(node(&world, 1).quorum().view().map(|view| view.electorate.voters.len()), Some(3));
+    assert_eq!(node(&world, 1).quorum().view().map(|view| view.voter_config.voters.len()), Some(3));
     world.crash(0);
     world.replace_disk(0);
     world
 }
 
 #[test]
-fn a_lone_founder_without_its_storage_joins_the_existing_cluster() {
+fn a_lone_voter_without_its_storage_joins_the_existing_cluster() {
     // Before and after its eviction, and when the others have long stopped expecting it.
     for (seed, down_ms) in
         [0, 300, 700, 1_000, 1_300, 2_000, 4_000, 4_250, 30_000].into_iter().enumerate()
     {
         let mut world = grown(seed as u64);
         world.run_for(Duration::from_millis(down_ms));
-        start_founder(&mut world);
+        start_initial_voter(&mut world);
         world.run_for(Duration::from_secs(8));
         assert_eq!(cluster(&world, 0), cluster(&world, 1), "down for {down_ms} ms");
         assert!(node(&world, 1).quorum().holds(&lease()).is_some(), "down for {down_ms} ms");
@@ -76,7 +76,7 @@ fn a_second_cluster_ends_its_leases_when_it_meets_the_first() {
         let mut world = grown(seed);
         world.run_for(Duration::from_secs(4));
         (1..3).for_each(|host| world.pause(host));
-        start_founder(&mut world);
+        start_initial_voter(&mut world);
         acquire(&mut world, 0);
         world.run_for(Duration::from_secs(3));
         assert!(
@@ -88,13 +88,13 @@ fn a_second_cluster_ends_its_leases_when_it_meets_the_first() {
         while let Some(step) = world.step(met + 10 * SECOND) {
             let Step::Host(host, events) = step else { continue };
             for event in events {
-                if let Event::DuplicateCluster { genesis } = event {
+                if let Event::DuplicateCluster { genesis: cluster_id } = event {
                     assert!(
                         world.now < met + SECOND
                             && node(&world, 0).quorum().holds(&lease()).is_none(),
                         "seed {seed}"
                     );
-                    reports.push((host, Some(genesis)));
+                    reports.push((host, Some(cluster_id)));
                 }
             }
         }
