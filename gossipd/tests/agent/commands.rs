@@ -5,7 +5,7 @@ use std::process::Stdio;
 
 use serde_json::Value;
 
-use crate::agents::{Agent, gossipd, lines_of};
+use crate::agents::{Agent, body, gossipd, lines_of};
 
 #[test]
 fn three_agents_are_asked_changed_and_left() {
@@ -238,6 +238,19 @@ fn bash_completes_commands_and_options() {
 }
 
 #[test]
+fn the_version_and_the_completions_of_other_shells_are_printed() {
+    for (args, expected) in [
+        (&["--version"][..], concat!("gossipd ", env!("CARGO_PKG_VERSION"), "\n")),
+        (&["completions", "zsh"], "#compdef gossipd\n"),
+        (&["completions", "fish"], "complete -c gossipd "),
+    ] {
+        let output = gossipd().args(args).output().expect("gossipd can be started");
+        let printed = String::from_utf8_lossy(&output.stdout);
+        assert!(output.status.success() && printed.contains(expected), "{args:?}: {output:?}");
+    }
+}
+
+#[test]
 fn manual_pages_name_variables_but_not_their_values() {
     let dir = tempfile::tempdir().expect("a directory");
     let pages = dir.path().join("man1");
@@ -253,4 +266,31 @@ fn manual_pages_name_variables_but_not_their_values() {
     assert!(
         page.contains("GOSSIP_CLUSTER") && page.contains("HOSTNAME") && !page.contains("secret")
     );
+}
+
+/// The commands hide the status of an answer, and cannot send some of these bodies.
+#[test]
+fn changes_over_http_say_whether_they_are_done_accepted_or_invalid() {
+    let agent = Agent::start("n1", None, &["--voters", "n1", "--lease-length", "30s"]);
+    agent.ask(&["wait", "quorum", "--timeout", "60s"]);
+    let own_seed = format!(r#"{{"seeds":["{}"]}}"#, agent.addr());
+    for (request, json, status) in [
+        ("PUT /v1/seeds", &*own_seed, 200),
+        ("PUT /v1/seeds", r#"{"seeds":[]}"#, 200),
+        ("PUT /v1/seeds", r#"{"seeds":["127.0.0.1:port"]}"#, 400),
+        ("POST /v1/pause", r#"{"length":"soon"}"#, 400),
+        ("POST /v1/pause", r#"{"length":"30s"}"#, 202),
+        ("DELETE /v1/pause", "", 202),
+        ("PUT /v1/voters", r#"{"voters":["n1"]}"#, 202),
+        ("PUT /v1/lease-length", r#"{"length":"40s"}"#, 202),
+        ("PUT /v1/level", "", 202),
+        ("POST /v1/leave", "", 202),
+    ] {
+        let head =
+            format!("{request} HTTP/1.0\r\nHost: localhost\r\nContent-Type: application/json");
+        let answer = agent
+            .send(format!("{head}\r\nContent-Length: {}\r\n\r\n{json}", json.len()).as_bytes());
+        assert!(answer.starts_with(&format!("HTTP/1.0 {status} ")), "{request} {json}: {answer}");
+        assert_eq!(body(&answer)["changed"] == true, status != 400, "{request} {json}: {answer}");
+    }
 }

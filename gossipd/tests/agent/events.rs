@@ -49,3 +49,19 @@ fn a_reader_goes_on_where_it_has_stopped() {
     let last = sent.filter(|line| line.starts_with("data")).last().expect("more");
     assert!(last.contains(r#""event":"stopped""#), "{last}");
 }
+
+#[test]
+fn streams_and_the_page_have_their_content_types() {
+    let agent = Agent::start("n1", None, &[]);
+    for (request, accept, expected) in [
+        ("GET /v1/events?past", "*/*", "application/x-ndjson"),
+        ("GET /v1/events?past", "text/event-stream", "text/event-stream"),
+        ("GET /v1/events?past", "text/plain", "text/plain; charset=utf-8"),
+        ("HEAD /v1/overview", "*/*", "text/event-stream"),
+        ("HEAD /", "*/*", "text/html; charset=utf-8"),
+    ] {
+        let request = format!("{request} HTTP/1.0\r\nHost: localhost\r\nAccept: {accept}\r\n\r\n");
+        let answer = agent.send(request.as_bytes());
+        assert!(answer.contains(&format!("content-type: {expected}\r\n")), "{request}{answer}");
+    }
+}

@@ -25,6 +25,7 @@ fn a_member_gets_work_only_while_it_is_ready_and_not_draining() {
     };
     eventually("n2 is heard", || names(&n1.json(&["pool", "--include-unready"])) == ["n1", "n2"]);
     offered(&["n1"]);
+    assert_eq!(names(&n1.json(&["place", "key", "--replicas=2", "--include-unready"])).len(), 2);
     assert_eq!([&n1, &n2].map(|agent| agent.status("GET", "/readyz").1), ["", "not_ready"]);
     assert!(n1.ask(&["why", "n2"]).contains("It is not routable: it is not ready."));
 
@@ -73,6 +74,8 @@ fn all_members_place_a_key_alike_within_the_filter() {
     }
     assert_eq!(owners.len(), 3);
     assert_eq!(names(&n1.json(&["place", "a key/&=", "--zone", "b", "--replicas", "2"])), ["n3"]);
+    let spread = |key: u32| n1.json(&["place", &key.to_string(), "--replicas=2", "--across-zones"]);
+    assert!((0..30).all(|key| names(&spread(key)).contains(&"n3".to_owned())));
     assert_eq!(n1.run(&["place", "key", "--meta", "role=none"]).status.code(), Some(1));
 }
 

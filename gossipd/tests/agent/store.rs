@@ -91,17 +91,21 @@ fn an_operator_initialises_etcd_and_takes_over_from_a_lost_voter() {
     assert_eq!(second.run(&take_over[..2]).status.code(), Some(2));
     let refused = second.run(&take_over);
     assert!(String::from_utf8_lossy(&refused.stderr).contains("hears a majority"), "{refused:?}");
+    assert_eq!(second.status("POST", "/v1/store/takeover"), (409, "refused".to_owned()));
     first.kill();
     second.until(&["store"], "run `gossipd store take-over`");
     assert_eq!(undeclared("get", "/v1/store", &second.get("/v1/store")), BTreeSet::new());
     assert!(headline(&second).contains("waits for an operator"));
-    second.ask(&take_over);
+    assert_eq!(second.get("/v1/store")["takeover"]["by"], "n2");
+    assert_eq!(second.json(&take_over), json!({"changed": true}));
     assert!(token(&second) > before);
     let status = second.json(&["store"]);
     assert_eq!(
         [&status["voter"], &status["takeovers"], &status["grace"]],
         [&json!(true), &json!(1), &json!(null)]
     );
+    let metrics = second.send(b"GET /metrics HTTP/1.0\r\nHost: localhost\r\n\r\n");
+    assert!(metrics.contains("\ngossip_store_takeovers_total 1\n"), "{metrics}");
 
     // The request for a lease makes the voter use the store at once.
     etcd.kill(0);
@@ -126,6 +130,19 @@ fn outside_a_pod_the_kubernetes_store_is_refused() {
 }
 
 #[test]
+fn a_file_for_etcd_that_cannot_be_read_is_named() {
+    let dir = tempfile::tempdir().expect("a directory");
+    let listener = std::net::TcpListener::bind("127.0.0.1:0").expect("a socket");
+    let store = format!("etcd://{}/key", listener.local_addr().expect("an address"));
+    let mut init = gossipd();
+    init.args(["store", "init", "--store", &store, "--etcd-ca", "missing.crt"]);
+    let output = init.current_dir(&dir).output().expect("gossipd can be started");
+    let said = String::from_utf8_lossy(&output.stderr);
+    assert!(said.contains("cannot read") && said.contains("missing.crt"), "{said}");
+    assert_eq!(output.status.code(), Some(2));
+}
+
+#[test]
 fn with_auto_voters_one_initial_voter_becomes_three() {
     let options = ["--auto-voters", "--lease-length", "3s", "--host", "rack-1"];
     let first = Agent::start("n1", None, &[&options[..], &["--voters", "n1"]].concat());
@@ -146,12 +163,10 @@ fn a_killed_sole_voter_leads_again_without_a_grace_period() {
     }
     let etcd = EtcdCluster::start(loopback(), 1, None).expect("etcd starts");
     let store = format!("etcd://{}/gossip/test", etcd.endpoints()[0]);
-    assert!(
-        gossipd()
-            .args(["store", "init", "--store", &store])
-            .output()
-            .is_ok_and(|it| it.status.success())
-    );
+    for changed in [true, false] {
+        let init = gossipd().args(["store", "init", "--json", "--store", &store]).output().unwrap();
+        assert_eq!(serde_json::from_slice(&init.stdout).ok(), Some(json!({"changed": changed})));
+    }
     let options = ["--store", &store, "--store-grace", "never", "--lease-length", "3s"];
     let mut agent = Agent::start("n1", None, &options);
     let before = token(&agent);

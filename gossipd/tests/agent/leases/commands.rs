@@ -41,6 +41,7 @@ async fn a_command_knows_its_grant_and_its_end_is_passed_on() {
     );
     assert!(token.parse::<u64>().is_ok() && u64::from_str_radix(genesis, 16).is_ok(), "{said}");
     assert!(!text(&output.stderr).contains("gossipd"), "nothing to say: {}", text(&output.stderr));
+    assert_eq!(text(&hold(&["--", "printenv", "GOSSIPD_LEASE_LENGTH"]).stdout), "1000ms");
 
     assert_eq!(status(&hold(&["--", "sh", "-c", "kill -KILL $$"])), 128 + 9);
     assert_eq!(status(&hold(&["--", "/no/such/command"])), 127);
@@ -137,6 +138,20 @@ async fn a_command_that_waits_for_a_lease_survives_a_restart_of_the_agent() {
     agent.start_again().await;
     assert_eq!(waits.end().await, Some(0));
     drop(holder);
+}
+
+#[tokio::test]
+async fn check_list_and_release_answer_in_json() {
+    let agent = Agent::only_voter("30s").await;
+    let (_, mut held) = crate::leases::http::ask(&agent.socket, "POST /v1/leases/db?id=me");
+    let token = crate::leases::http::line(&mut held)["token"].clone();
+    let (checked, list) = (agent.json(&["lease", "check", "db"]), agent.json(&["lease", "list"]));
+    for lease in [&checked, &list["leases"][0]] {
+        assert!(lease["lease"] == "db" && lease["owner"] == "n1", "{lease}");
+        assert!(lease["token"] == token && lease["held_here"] == true, "{lease}");
+    }
+    let late = run(&mut agent.lease(&["release", "db", "--wait", "10ms", "--json"]));
+    assert_eq!((status(&late), &*text(&late.stdout)), (75, r#"{"released":false}"#));
 }
 
 #[tokio::test]

@@ -13,7 +13,7 @@ use rustix::process::{PidfdFlags, Signal, pidfd_open};
 use serde_json::Value;
 
 use crate::agents::lines_of;
-use crate::agents::{Agent, gossipd_at};
+use crate::agents::{Agent, cluster_name, gossipd, gossipd_at};
 use crate::leases::commands::{said, status, text};
 use crate::leases::http::{ask, line, read};
 use crate::process::{Process, child_of, env_sets_signals, run, signal, soon};
@@ -222,6 +222,24 @@ async fn the_exit_of_an_agent_frees_no_lease_that_it_has_promised() {
     agent.start_again().await;
     assert_eq!(status(&run(&mut agent.lease(&["hold", "other", "--", "true"]))), 0);
     assert_eq!(read(&agent.socket, "GET /v1/leases/db").1["token"], token);
+}
+
+#[tokio::test]
+async fn a_variable_names_the_exit_directory_for_the_agent_and_for_notify_exit() {
+    if !skip::kernel::has_boot_id() {
+        return;
+    }
+    let dir = tempfile::tempdir().expect("a directory");
+    let (socket, exits) = (dir.path().join("api.sock"), dir.path().join("exits"));
+    let mut command = gossipd_at(&socket);
+    command.args(["run", "--cluster", &cluster_name(), "--name", "n1", "--bind", "127.0.0.1:0"]);
+    let mut agent = Process::start(command.env("GOSSIP_EXIT_DIR", &exits));
+    assert_eq!(status(&run(gossipd_at(&socket).args(["wait", "ready", "--timeout", "20s"]))), 0);
+    assert_eq!(notify(&exits), ("running".to_owned(), 1));
+    agent.kill();
+    let output = run(gossipd().args(["notify-exit", "--json"]).env("GOSSIP_EXIT_DIR", &exits));
+    let answer: Value = serde_json::from_slice(&output.stdout).expect("JSON");
+    assert_eq!((answer["outcome"].as_str(), status(&output)), (Some("released"), 0));
 }
 
 #[tokio::test]
