@@ -11,7 +11,7 @@ use std::time::Duration;
 
 use crate::fuzz::fixture::Disk;
 use crate::fuzz::{decode, fixture, messages, sample, script, state};
-use gossip::core::quorum::{Delta, LeaseLength, Message};
+use gossip::core::quorum::{Delta, LeaseLength, Message, Setting};
 use gossip::lease::Epoch;
 use gossip::wire::{self, Head, Reject};
 
@@ -123,7 +123,8 @@ fn hanging() -> Vec<u8> {
     for number in 0..200 {
         let length = LeaseLength::clamped(Duration::from_millis(500 + number));
         let (epoch, before) = (Epoch::FIRST, 0);
-        let decided = Message::Decided { epoch, before, delta: Delta::SetLeaseLength(length) };
+        let decided =
+            Message::Decided { epoch, before, delta: Delta::Set(Setting::LeaseLength(length)) };
         script.extend(script::message_step(1, 2, &decided));
         if number == 0 {
             script.extend(script::act(1, 0, script::BEGIN_WRITE, &[]));

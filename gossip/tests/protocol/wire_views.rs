@@ -12,7 +12,7 @@ use crate::fuzz::fixture::{self, Disk, config, later_view as full_view};
 use crate::fuzz::{messages, sample};
 use gossip::core::quorum::{
     Cause, ClusterId, Delta, Denial, Durable, Envelope, Epoch, Grant, InitialVoters, LEASES_MAX,
-    LeaseLength, Message, RequestKind, SUSPENDED_MAX, Subject, Subjects, Suspension,
+    LeaseLength, Message, RequestKind, SUSPENDED_MAX, Setting, Subject, Subjects, Suspension,
     TOMBSTONES_MAX, Table, Tombstone, VOTERS_MAX, View, VoterConfig, Voters,
 };
 use gossip::core::register::Acceptor;
@@ -147,7 +147,7 @@ fn large_delta(kind: &Delta) -> Delta {
         Delta::EnterJoint(_) => Delta::EnterJoint(large_voters()),
         Delta::AbortJoint => Delta::AbortJoint,
         Delta::LeaveJoint => Delta::LeaveJoint,
-        Delta::SetLeaseLength(_) => Delta::SetLeaseLength(longest_lease_length()),
+        Delta::Set(_) => Delta::Set(Setting::LeaseLength(longest_lease_length())),
     }
 }
 
@@ -185,9 +185,7 @@ fn large_request(kind: &RequestKind) -> RequestKind {
             voters: large_table(|number| (long_name(number), ())),
             since: Epoch::MAX,
         },
-        RequestKind::SetLeaseLength { .. } => {
-            RequestKind::SetLeaseLength { length: longest_lease_length() }
-        }
+        RequestKind::Set(_) => RequestKind::Set(Setting::LeaseLength(longest_lease_length())),
         RequestKind::AbortJoint { .. } => RequestKind::AbortJoint { since: Epoch::MAX },
     }
 }
@@ -262,6 +260,7 @@ fn large_view() -> View {
     let (incarnation, epoch) = (Incarnation::MAX, Epoch::MAX);
     let voters = large_voters;
     View {
+        cluster_version: gossip::wire::Minor::CLUSTER_VERSION,
         epoch,
         cluster_id: ClusterId(u64::MAX),
         voter_config: VoterConfig { since: epoch, voters: voters(), next: Some(voters()) },

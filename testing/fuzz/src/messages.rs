@@ -9,7 +9,7 @@ use std::iter;
 use std::time::Duration;
 
 use gossip::core::quorum::{
-    Delta, Denial, Envelope, Epoch, LeaseLength, Message, Names, RequestKind, Subject,
+    Delta, Denial, Envelope, Epoch, LeaseLength, Message, Names, RequestKind, Setting, Subject,
 };
 use gossip::wire::{Bytes, RegisterMessage};
 use gossip::{Incarnation, Opinion};
@@ -127,8 +127,10 @@ pub fn after_delta(delta: &Delta) -> Option<Delta> {
         Delta::Leave(_) => Delta::EnterJoint(voters(1..5)),
         Delta::EnterJoint(_) => Delta::AbortJoint,
         Delta::AbortJoint => Delta::LeaveJoint,
-        Delta::LeaveJoint => Delta::SetLeaseLength(LeaseLength::clamped(Duration::from_secs(2))),
-        Delta::SetLeaseLength(_) => return None,
+        Delta::LeaveJoint => {
+            Delta::Set(Setting::LeaseLength(LeaseLength::clamped(Duration::from_secs(2))))
+        }
+        Delta::Set(_) => return None,
     })
 }
 
@@ -140,9 +142,9 @@ pub fn after_request_kind(kind: &RequestKind) -> Option<RequestKind> {
         RequestKind::Release { .. } => RequestKind::Leave,
         RequestKind::Leave => RequestKind::Change { voters: names(), since: Epoch::FIRST },
         RequestKind::Change { .. } => {
-            RequestKind::SetLeaseLength { length: LeaseLength::clamped(Duration::from_secs(2)) }
+            RequestKind::Set(Setting::LeaseLength(LeaseLength::clamped(Duration::from_secs(2))))
         }
-        RequestKind::SetLeaseLength { .. } => RequestKind::AbortJoint { since: Epoch::FIRST },
+        RequestKind::Set(_) => RequestKind::AbortJoint { since: Epoch::FIRST },
         RequestKind::AbortJoint { .. } => return None,
     })
 }

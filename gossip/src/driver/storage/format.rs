@@ -27,7 +27,7 @@ use crate::NodeId;
 use crate::core::quorum::Durable;
 use crate::core::register::{Acceptor, Ballot};
 use crate::core::types::identity::StorageId;
-use crate::core::types::view::{Delta, InitialVoters, LeaseLength, View};
+use crate::core::types::view::{Delta, InitialVoters, LeaseLength, Setting, View};
 use crate::driver::error::StorageError;
 use crate::wire::{self, Minor};
 
@@ -70,8 +70,10 @@ impl StoredState {
     /// The oldest format that can hold this state.
     fn format(&self) -> u16 {
         let view = self.view.as_ref().map_or(Minor::FIRST, |view| view.cluster_version());
-        let accepted =
-            self.accepted.as_ref().map_or(Minor::FIRST, |(_, delta)| delta.cluster_version());
+        let accepted = match self.accepted {
+            Some((_, Delta::Set(Setting::ClusterVersion { version, .. }))) => version,
+            _ => Minor::FIRST,
+        };
         if view.max(accepted) == Minor::FIRST { FIRST } else { RAISED }
     }
 }

@@ -6,7 +6,7 @@ use std::fs;
 use super::directory::*;
 use super::*;
 use crate::Identity;
-use crate::core::quorum::{ClusterId, Delta, InitialVoters, LeaseLength, View, Voters};
+use crate::core::quorum::{ClusterId, Delta, InitialVoters, LeaseLength, Setting, View, Voters};
 use crate::core::register::{Acceptor, Ballot, Round};
 use crate::wire::{self, Minor};
 
@@ -136,7 +136,10 @@ fn the_format_says_that_there_is_a_higher_level() {
     };
     let low = promised();
     let view = low.view.clone().expect("a view");
-    let raise = Delta::SetLeaseLength(view.lease_length.at(Minor::CLUSTER_VERSION));
+    let raise = Delta::Set(Setting::ClusterVersion {
+        version: Minor::CLUSTER_VERSION,
+        length: view.lease_length,
+    });
     let (ballot, _) = low.acceptor.accepted.clone().expect("accepted");
     let accepted = Acceptor { promised: Some(ballot), accepted: Some((ballot, raise.clone())) };
     let raised = Durable { view: Some(view.after(&raise).expect("it follows")), ..low.clone() };
@@ -206,8 +209,7 @@ fn a_file_with_a_higher_cluster_version_is_refused() {
     let (dir, _) = used_dir();
     let mut durable = promised();
     let level = u32::from(Minor::CLUSTER_VERSION.get() + 1) << 24;
-    let higher =
-        Delta::SetLeaseLength(wire::unpack(&wire::pack(&(level | 1_000))).expect("in range"));
+    let higher = Delta::Set(wire::unpack(&wire::pack(&(level | 1_000))).expect("in range"));
     durable.view = durable.view.map(|view| view.after(&higher).expect("it follows"));
     open(dir.path()).expect("opens").store(durable).expect("writes");
     let bytes = fs::read(dir.path().join(STATE)).expect("the state");

@@ -5,8 +5,8 @@ use gossip::Identity;
 use gossip::core::Minor;
 use gossip::core::Now;
 use gossip::core::quorum::{
-    Cause, Delta, Durable, LeaseLength, Message, Output, Recipient, Subject, TOMBSTONES_MAX,
-    Tombstone, View,
+    Cause, Delta, Durable, LeaseLength, Message, Output, Recipient, Setting, Subject,
+    TOMBSTONES_MAX, Tombstone, View,
 };
 use gossip::lease::{ClusterId, Epoch};
 use gossip::voters::QuorumStatus;
@@ -387,7 +387,7 @@ fn an_incarnation_that_the_low_water_mark_has_passed_has_to_have_seen_it() {
             "{shown:?}"
         );
     }
-    voter.learn(Delta::SetLeaseLength(LeaseLength::clamped(900 * MS)));
+    voter.learn(Delta::Set(Setting::LeaseLength(LeaseLength::clamped(900 * MS))));
     voter.write(true);
     assert!(
         voter.quorum.has_seen_low_water_mark(&who("y", 3), Some(second)),
@@ -417,7 +417,7 @@ fn a_snapshot_that_is_being_read_is_not_swapped_for_another() {
     let mut server = among_many_dead();
     let (first, _, len) = served(&mut server, None).expect("it serves");
     for number in 0..40 {
-        server.learn(Delta::SetLeaseLength(LeaseLength::clamped((900 + number) * MS)));
+        server.learn(Delta::Set(Setting::LeaseLength(LeaseLength::clamped((900 + number) * MS))));
         server.write(true);
     }
     assert_eq!(

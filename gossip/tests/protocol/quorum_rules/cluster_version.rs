@@ -1,22 +1,24 @@
 //! The cluster version: it is raised only if all voters support it, and a node never interprets a
 //! version that it does not support (section 18).
 
-use gossip::core::quorum::{Delta, Inapplicable, LeaseLength, Message, Output, RequestKind};
+use gossip::core::quorum::{
+    Delta, Inapplicable, LeaseLength, Message, Output, RequestKind, Setting,
+};
 use gossip::lease::{Denial, Epoch};
 use gossip::member::BootId;
-use gossip::wire::{Bytes, Minor, pack, unpack};
+use gossip::wire::{Bytes, Minor, pack};
 use gossip::{Event, Identity};
 
 use crate::quorum_rules::bench::Bench;
 use crate::quorum_rules::names::{MS, disk, first_view, id, incarnation_of, lease, voters};
 
-/// A lease length together with a cluster version, as they are encoded.
-fn beside(level: u8, ms: u32) -> LeaseLength {
-    unpack(&pack(&(ms | u32::from(level) << 24))).expect("in range")
+fn version(number: u8) -> Setting {
+    let version = Minor::new(number).expect("in range");
+    Setting::ClusterVersion { version, length: LeaseLength::clamped(1000 * MS) }
 }
 
 fn raise(level: u8) -> Delta {
-    Delta::SetLeaseLength(beside(level, 1000))
+    Delta::Set(version(level))
 }
 
 fn process(name: &str, number: u8, boot: BootId) -> Identity {
@@ -33,13 +35,16 @@ fn new() -> BootId {
 fn a_version_is_raised_and_a_length_changed_and_neither_undoes_the_other() {
     let raised = first_view().after(&raise(1)).expect("it follows");
     assert_eq!((raised.cluster_version().get(), raised.lease_length.get()), (1, 1000 * MS));
-    let longer =
-        raised.after(&Delta::SetLeaseLength(LeaseLength::clamped(2000 * MS))).expect("it follows");
+    let longer = raised
+        .after(&Delta::Set(Setting::LeaseLength(LeaseLength::clamped(2000 * MS))))
+        .expect("it follows");
     assert_eq!((longer.cluster_version().get(), longer.lease_length.get()), (1, 2000 * MS));
     // Asked for when leases were shorter.
     let higher = longer.after(&raise(2)).expect("it follows");
     assert_eq!((higher.cluster_version().get(), higher.lease_length.get()), (2, 2000 * MS));
-    for over in [raise(1), raise(2), Delta::SetLeaseLength(LeaseLength::clamped(2000 * MS))] {
+    for over in
+        [raise(1), raise(2), Delta::Set(Setting::LeaseLength(LeaseLength::clamped(2000 * MS)))]
+    {
         assert_eq!(higher.after(&over), Err(Inapplicable::Moot), "{over:?}");
     }
     let sealed = first_view()
@@ -64,7 +69,7 @@ fn a_level_that_a_voter_may_not_follow_is_not_proposed() {
         let mut voter = Bench::new("a", 1, 1);
         let (owner, what) = (voter.owner(), format!("{heard:?}, {level}"));
         voter.sees.heard = heard;
-        let kind = RequestKind::SetLeaseLength { length: beside(level, 1000) };
+        let kind = RequestKind::Set(version(level));
         voter.hear(2, Message::Request { owner, number: 1, kind });
         voter.wait(MS);
         let proposal = voter.proposal(1).map(|delta| pack(&delta));
@@ -78,7 +83,7 @@ fn a_level_is_not_raised_while_a_voter_is_silent() {
     let mut voter = Bench::new("a", 1, 1);
     voter.sees.heard = vec![process("b", 2, new()), process("c", 3, new())];
     let ask = |owner, number| {
-        let kind = RequestKind::SetLeaseLength { length: beside(1, 1000) };
+        let kind = RequestKind::Set(version(1));
         Message::Request { owner, number, kind }
     };
     voter.sees.silent_voters = vec![id("c")];
@@ -128,7 +133,7 @@ fn a_node_that_cannot_follow_stays_where_it_is_and_says_so_once() {
     voter.learn(raise(3));
     voter.write(true);
     assert_eq!(voter.events().iter().filter(|event| is_outdated(event)).count(), 1);
-    voter.learn(Delta::SetLeaseLength(LeaseLength::clamped(2000 * MS)));
+    voter.learn(Delta::Set(Setting::LeaseLength(LeaseLength::clamped(2000 * MS))));
     let owner = voter.owner();
     voter.hear(
         2,

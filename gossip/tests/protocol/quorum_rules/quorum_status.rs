@@ -1,7 +1,7 @@
 //! A node determines its own quorum status, whatever vouchers others give it (V5).
 
 use gossip::core::Now;
-use gossip::core::quorum::{Delta, Voters, Wanted};
+use gossip::core::quorum::{Delta, Setting, Voters, Wanted};
 use gossip::lease::LeaseState;
 use gossip::voters::QuorumStatus;
 use gossip::{Event, Identity};
@@ -74,7 +74,9 @@ fn a_lease_is_endangered_only_while_it_is() {
         node.events().iter().filter_map(about).collect::<Vec<_>>()
     };
     told(&mut node);
-    node.learn(Delta::SetLeaseLength(gossip::core::quorum::LeaseLength::clamped(4000 * MS)));
+    node.learn(Delta::Set(Setting::LeaseLength(gossip::core::quorum::LeaseLength::clamped(
+        4000 * MS,
+    ))));
     node.write(true);
     for _ in 0..5 {
         node.pass(100 * MS);

@@ -141,7 +141,7 @@ fn two_requests_do_not_replace_each_other() {
     let requests: Vec<RequestKind> = owner.said().into_iter().filter_map(request_kind).collect();
     let has = |wanted: fn(&RequestKind) -> bool| requests.iter().any(wanted);
     assert!(has(|kind| matches!(kind, RequestKind::Change { .. })), "{requests:?}");
-    assert!(has(|kind| matches!(kind, RequestKind::SetLeaseLength { .. })), "{requests:?}");
+    assert!(has(|kind| matches!(kind, RequestKind::Set(_))), "{requests:?}");
     owner.quorum.change_voters(names(&["a", "c"]));
     owner.wait(500 * MS);
     let changes = owner.said().into_iter().filter_map(request_kind).filter_map(|kind| match kind {

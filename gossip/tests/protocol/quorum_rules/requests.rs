@@ -6,7 +6,7 @@ use std::time::Duration;
 use gossip::core::Minor;
 use gossip::core::Now;
 use gossip::core::quorum::{
-    Delta, Denial, LeaseLength, Message, Names, Output, Recipient, RequestKind, View,
+    Delta, Denial, LeaseLength, Message, Names, Output, Recipient, RequestKind, Setting, View,
 };
 use gossip::lease::Epoch;
 use gossip::{Event, Identity};
@@ -139,10 +139,7 @@ fn a_length_of_vouchers_that_the_settings_do_not_allow_is_neither_asked_for_nor_
         let asks = |output: &Output| {
             matches!(
                 output,
-                Output::Send {
-                    message: Message::Request { kind: RequestKind::SetLeaseLength { .. }, .. },
-                    ..
-                }
+                Output::Send { message: Message::Request { kind: RequestKind::Set(_), .. }, .. }
             )
         };
         assert_eq!(owner.outputs().iter().any(asks), allowed, "{ms} ms");
@@ -151,10 +148,18 @@ fn a_length_of_vouchers_that_the_settings_do_not_allow_is_neither_asked_for_nor_
         let owner = voter.owner();
         voter.hear(
             2,
-            Message::Request { owner, number: 1, kind: RequestKind::SetLeaseLength { length } },
+            Message::Request {
+                owner,
+                number: 1,
+                kind: RequestKind::Set(Setting::LeaseLength(length)),
+            },
         );
         voter.wait(MS);
-        assert_eq!(voter.proposal(1), allowed.then_some(Delta::SetLeaseLength(length)), "{ms} ms");
+        assert_eq!(
+            voter.proposal(1),
+            allowed.then_some(Delta::Set(Setting::LeaseLength(length))),
+            "{ms} ms"
+        );
     }
 }
 
@@ -308,7 +313,7 @@ fn an_incarnation_that_the_low_water_mark_has_passed_is_granted_nothing_unless_i
 fn long_vouchers_of_long_ago_do_not_hold_up_a_change_of_voters() {
     let mut voter = Bench::new("a", 1, 1);
     for length in [30_000 * MS, 1000 * MS] {
-        voter.learn(Delta::SetLeaseLength(LeaseLength::clamped(length)));
+        voter.learn(Delta::Set(Setting::LeaseLength(LeaseLength::clamped(length))));
         voter.write(true);
     }
     let certifies = |voter: &mut Bench| {

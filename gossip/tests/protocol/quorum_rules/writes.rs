@@ -1,7 +1,7 @@
 //! Writes that fail, or hang.
 
 use gossip::core::Now;
-use gossip::core::quorum::{Delta, LeaseLength, Message, Output, RequestKind};
+use gossip::core::quorum::{Delta, LeaseLength, Message, Output, RequestKind, Setting};
 use gossip::voters::{QuorumStatus, StorageState};
 use gossip::wire::{Key, RegisterMessage};
 use gossip::{Event, Opinion};
@@ -221,10 +221,10 @@ fn stepping_down_does_not_wait_for_the_disk() {
 fn decisions_do_not_pile_up_while_the_disk_hangs() {
     let mut voter = Bench::new("b", 2, 1);
     let mut seen = voter.chain.epoch;
-    voter.learn(Delta::SetLeaseLength(LeaseLength::clamped(499 * MS)));
+    voter.learn(Delta::Set(Setting::LeaseLength(LeaseLength::clamped(499 * MS))));
     assert!(voter.quorum.poll_write().is_some(), "and it hangs");
     for number in 0..1000 {
-        voter.learn(Delta::SetLeaseLength(LeaseLength::clamped((500 + number) * MS)));
+        voter.learn(Delta::Set(Setting::LeaseLength(LeaseLength::clamped((500 + number) * MS))));
     }
     assert!(voter.quorum.load().adopted <= 64, "{:?}", voter.quorum.load());
     // The views that are reported follow one from the other, up to the newest.

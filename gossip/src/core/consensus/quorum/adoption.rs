@@ -6,7 +6,6 @@ use super::machine::Quorum;
 use super::output::Output;
 use super::reconfig::Reconfig;
 use super::register::Register;
-use crate::codec::Minor;
 use crate::core::types::view::{Delta, View};
 
 impl<R: Register> Quorum<R> {
@@ -60,8 +59,7 @@ impl<R: Register> Quorum<R> {
         // One write stores the view, drops the ballots about its predecessor (P2) and raises the
         // longest lease length (V3).
         self.cx.hard_state.change(|durable| {
-            durable.lease_length_max =
-                durable.lease_length_max.max(Some(view.lease_length.at(Minor::FIRST)));
+            durable.lease_length_max = durable.lease_length_max.max(Some(view.lease_length));
             durable.acceptor = Default::default();
             durable.view = Some(view.clone());
         });

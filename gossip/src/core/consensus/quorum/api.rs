@@ -13,7 +13,7 @@ use crate::codec::Minor;
 use crate::core::types::identity::{Identity, Incarnation, NodeId, StorageId};
 use crate::core::types::quorum_status::QuorumStatus;
 use crate::core::types::time::{Moment, Now};
-use crate::core::types::view::{ClusterId, Epoch, LeaseLength, LeaseName, Names, View};
+use crate::core::types::view::{ClusterId, Epoch, LeaseLength, LeaseName, Names, Setting, View};
 use crate::input_error::ConfigError;
 
 /// Views, storage and bootstrap.
@@ -335,7 +335,8 @@ impl<R: Register> Quorum<R> {
     #[doc(hidden)]
     pub fn raise_cluster_version(&mut self, version: Minor) {
         if let Some(view) = self.view() {
-            self.submit(RequestKind::SetLeaseLength { length: view.lease_length.at(version) });
+            let length = view.lease_length;
+            self.submit(RequestKind::Set(Setting::ClusterVersion { version, length }));
         }
     }
 

@@ -10,7 +10,7 @@ use crate::core::types::identity::{Identity, NodeId, StorageId};
 use crate::core::types::opinion::Opinion;
 use crate::core::types::quorum_status::Denial;
 use crate::core::types::view::{
-    ClusterId, Delta, Epoch, InitialVoters, LeaseLength, LeaseName, Names, Subject,
+    ClusterId, Delta, Epoch, InitialVoters, LeaseName, Names, Setting, Subject,
 };
 
 /// A quorum message with the sender's cluster id and storage id.
@@ -179,12 +179,8 @@ pub enum RequestKind {
         /// The epoch of the voter configuration that they are to replace.
         since: Epoch,
     },
-    /// To change the lease length or, if `length` carries a higher cluster version than the view,
-    /// to raise the version.
-    SetLeaseLength {
-        /// The new length.
-        length: LeaseLength,
-    },
+    /// To change the lease length, or to raise the cluster version.
+    Set(Setting),
     /// To abort a joint configuration.
     AbortJoint {
         /// The epoch of the joint configuration.
@@ -206,9 +202,7 @@ impl RequestKind {
     /// The cluster version that this request asks for, if it is an upgrade request.
     pub(super) fn raises_to(&self) -> Option<Minor> {
         match self {
-            Self::SetLeaseLength { length } if length.cluster_version() > Minor::FIRST => {
-                Some(length.cluster_version())
-            }
+            Self::Set(setting) => setting.raises_to(),
             _ => None,
         }
     }

@@ -80,7 +80,7 @@ pub use {
     crate::core::types::quorum_status::{Denial, LeaseState, QuorumStatus},
     crate::core::types::view::{
         Cause, ClusterId, Delta, Epoch, Grant, Inapplicable, InitialVoters, LEASES_MAX,
-        LeaseLength, LeaseName, Names, SUSPENDED_MAX, Subject, Subjects, Suspension,
+        LeaseLength, LeaseName, Names, SUSPENDED_MAX, Setting, Subject, Subjects, Suspension,
         TOMBSTONES_MAX, Table, Tombstone, VOTERS_MAX, View, VoterConfig, Voters, majority,
     },
     hard_state::{HardState, StorageState},

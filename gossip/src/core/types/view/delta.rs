@@ -4,7 +4,7 @@ use serde::{Deserialize, Deserializer, Serialize, de};
 
 use super::bounded_map::Table;
 use super::epoch::Epoch;
-use super::lease_length::LeaseLength;
+use super::setting::Setting;
 use super::voters::Voters;
 use crate::codec::{Minor, pack};
 use crate::core::types::identity::{Identity, Incarnation, NodeId};
@@ -116,22 +116,12 @@ pub enum Delta {
     /// Completes the joint configuration: the next voters replace the current ones.
     #[serde(rename = "Change")]
     LeaveJoint,
-    /// Sets the lease length for new vouchers. If the value carries a higher cluster version than
-    /// the view's, it raises the cluster version instead, and the length is unchanged.
+    /// Changes the lease length, or raises the cluster version.
     #[serde(rename = "SetVouch")]
-    SetLeaseLength(LeaseLength),
+    Set(Setting),
 }
 
 impl Delta {
-    /// The cluster version that a node must support to store this delta
-    /// ([`View::cluster_version`](super::View::cluster_version)).
-    pub(crate) fn cluster_version(&self) -> Minor {
-        match self {
-            Self::SetLeaseLength(length) => length.cluster_version(),
-            _ => Minor::FIRST,
-        }
-    }
-
     /// Whether this delta evicts `node` or records its leave, either directly or through a later
     /// incarnation of the same name.
     pub(crate) fn ends(&self, node: &Identity) -> bool {

@@ -12,7 +12,9 @@ mod fencing_tokens;
 mod in_touch;
 mod initial_voters;
 mod lease_length;
+mod setting;
 mod state;
+mod stored;
 mod voters;
 
 pub(crate) use self::in_touch::InTouch;
@@ -21,6 +23,7 @@ pub use delta::{Delta, LeaseName, Subject, Subjects};
 pub use epoch::{ClusterId, Epoch};
 pub use initial_voters::InitialVoters;
 pub use lease_length::LeaseLength;
+pub use setting::Setting;
 pub use state::{
     Cause, Grant, Inapplicable, LEASES_MAX, SUSPENDED_MAX, Suspension, TOMBSTONES_MAX, Tombstone,
     View,

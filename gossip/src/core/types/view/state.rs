@@ -9,6 +9,7 @@ use super::bounded_map::Table;
 use super::delta::{Delta, LeaseName, Subject, Subjects};
 use super::epoch::{ClusterId, Epoch};
 use super::lease_length::LeaseLength;
+use super::setting::Setting;
 use super::voters::{VoterConfig, Voters};
 use crate::codec::Minor;
 use crate::core::types::identity::{Identity, Incarnation, NodeId};
@@ -72,26 +73,22 @@ pub struct Grant {
 }
 
 /// One decided state of the cluster: voters, tombstones, suspensions and leases.
-#[derive(Debug, Clone, PartialEq, Eq, Hash, Serialize, Deserialize)]
+#[derive(Debug, Clone, PartialEq, Eq, Hash)]
 pub struct View {
     /// The number of the view.
     pub epoch: Epoch,
     /// The cluster id.
-    #[serde(rename = "genesis")]
     pub cluster_id: ClusterId,
     /// The voter configuration, which decides the next view.
-    #[serde(rename = "electorate")]
     pub voter_config: VoterConfig,
-    /// The lease length for new vouchers. It also carries the cluster version
-    /// ([`cluster_version`](Self::cluster_version)).
-    #[serde(rename = "vouch_for")]
+    /// The lease length for new vouchers.
     pub lease_length: LeaseLength,
+    /// The minor version of the wire format that the voters have agreed to rely on.
+    pub cluster_version: Minor,
     /// The tombstones of nodes that were evicted or have left.
-    #[serde(rename = "gone")]
     pub tombstones: Table<NodeId, Tombstone, TOMBSTONES_MAX>,
     /// The low-water mark: at least the highest incarnation dropped from `gone`. An unknown node
     /// must join above it.
-    #[serde(rename = "floor")]
     pub low_water_mark: Option<Incarnation>,
     /// The suspended nodes, for which voters do not vouch.
     pub suspended: Table<NodeId, Suspension, SUSPENDED_MAX>,
@@ -128,6 +125,7 @@ impl View {
             cluster_id: id,
             voter_config: VoterConfig { since: Epoch::FIRST, voters, next: None },
             lease_length,
+            cluster_version: Minor::FIRST,
             tombstones: Table::default(),
             low_water_mark: None,
             suspended: Table::default(),
@@ -143,11 +141,8 @@ impl View {
 
     /// The cluster version: the minor version of the wire format that the voters have agreed to
     /// rely on. A node that supports only a lower one cannot follow this view. It never decreases.
-    ///
-    /// At version 0, views are encoded as in release 0.1.0. Anything that a later release adds to
-    /// them needs a higher version.
     pub fn cluster_version(&self) -> Minor {
-        self.lease_length.cluster_version()
+        self.cluster_version
     }
 
     /// Whether a tombstone covers this incarnation of a node. A tombstone also covers all earlier
@@ -210,7 +205,7 @@ impl View {
             Delta::EnterJoint(voters) => next.enter_joint(voters)?,
             Delta::AbortJoint => next.leave_joint(false)?,
             Delta::LeaveJoint => next.leave_joint(true)?,
-            Delta::SetLeaseLength(length) => next.set_length_or_version(*length)?,
+            Delta::Set(setting) => next.set(*setting)?,
         }
         debug_assert!(
             next.epoch == self.epoch.next() && next.cluster_id == self.cluster_id,
@@ -366,19 +361,20 @@ impl View {
         Ok(())
     }
 
-    /// Sets the lease length or raises the cluster version. It never does both, so an upgrade
-    /// cannot undo a change of the length.
-    fn set_length_or_version(&mut self, wanted: LeaseLength) -> Result<(), Inapplicable> {
-        let version = self.cluster_version();
-        self.lease_length = match wanted.cluster_version() {
-            // Only the current voters were checked for their support of the version.
-            higher if higher > version && self.voter_config.next.is_some() => {
-                return Err(Inapplicable::Joint);
+    fn set(&mut self, setting: Setting) -> Result<(), Inapplicable> {
+        match setting {
+            Setting::LeaseLength(length) if length != self.lease_length => {
+                self.lease_length = length;
             }
-            higher if higher > version => self.lease_length.at(higher),
-            Minor::FIRST if wanted != self.lease_length => wanted.at(version),
+            Setting::ClusterVersion { version, .. } if version > self.cluster_version => {
+                // Only the current voters were checked for their support of the version.
+                if self.voter_config.next.is_some() {
+                    return Err(Inapplicable::Joint);
+                }
+                self.cluster_version = version;
+            }
             _ => return Err(Inapplicable::Moot),
-        };
+        }
         Ok(())
     }
 }

@@ -2,7 +2,9 @@
 
 use std::sync::Arc;
 
-use gossip::core::quorum::{Delta, Durable, Message, Subject, Subjects, View, VoterConfig};
+use gossip::core::quorum::{
+    Delta, Durable, Message, Setting, Subject, Subjects, View, VoterConfig,
+};
 use gossip::member::StorageId;
 use gossip::wire::{Bytes, pack};
 
@@ -191,7 +193,10 @@ impl Leases {
         }
         if scope.lease_length.len() > 1 {
             deltas.extend(
-                scope.lease_length.iter().map(|&units| Delta::SetLeaseLength(length(units))),
+                scope
+                    .lease_length
+                    .iter()
+                    .map(|&units| Delta::Set(Setting::LeaseLength(length(units)))),
             );
         }
         deltas.extend(self.requested_release(state));

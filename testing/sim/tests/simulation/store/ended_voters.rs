@@ -87,7 +87,7 @@ fn a_lease_length_that_0_3_has_shortened_counts_as_the_longest_possible() {
     let mut pods = sole_voter();
     shorten_lease(&mut pods, 0);
     let mut record = pods.store.content.record().expect("a record");
-    assert!(matches!(record.decisions.last(), Some((_, Delta::SetLeaseLength(_)))));
+    assert!(matches!(record.decisions.last(), Some((_, Delta::Set(_)))));
     record.voters.remove(&StorageId::default());
     pods.store.content.put(record.encode());
     replace_voter(&mut pods, true);

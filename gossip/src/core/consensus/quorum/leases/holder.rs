@@ -6,6 +6,7 @@
 
 use std::collections::BTreeMap;
 use std::hash::{Hash, Hasher};
+use std::mem::discriminant;
 use std::time::Duration;
 
 use crate::core::consensus::quorum::context::Context;
@@ -15,7 +16,7 @@ use crate::core::events::event::Event;
 use crate::core::types::identity::Identity;
 use crate::core::types::quorum_status::{Denial, LeaseState, QuorumStatus};
 use crate::core::types::view::{
-    Epoch, Grant, LEASES_MAX, LeaseLength, LeaseName, Names, View, Voters,
+    Epoch, Grant, LEASES_MAX, LeaseLength, LeaseName, Names, Setting, View, Voters,
 };
 
 /// A request for other voters or for a higher cluster version expires after this time, so that it
@@ -157,13 +158,10 @@ impl Leases {
         // A request for the current length would never complete, since no view follows from it. It
         // would stay pending and undo a later change by another node.
         if cx.view().is_some_and(|view| view.lease_length == length) {
-            self.pending.retain(|p| {
-                !matches!(p.kind, RequestKind::SetLeaseLength { .. })
-                    || p.kind.raises_to().is_some()
-            });
+            self.pending.retain(|it| !matches!(it.kind, RequestKind::Set(Setting::LeaseLength(_))));
             cx.emit(Event::RequestDenied { reason: Denial::Unchanged });
         } else {
-            self.submit(cx, status, RequestKind::SetLeaseLength { length });
+            self.submit(cx, status, RequestKind::Set(Setting::LeaseLength(length)));
         }
     }
 
@@ -541,10 +539,10 @@ impl PendingRequest {
         let config = &view.voter_config;
         match &self.kind {
             RequestKind::Leave => view.has_tombstone(&own.id, own.incarnation),
-            RequestKind::SetLeaseLength { length } => match self.kind.raises_to() {
-                Some(version) => view.cluster_version() >= version,
-                None => view.lease_length == *length,
-            },
+            RequestKind::Set(Setting::LeaseLength(length)) => view.lease_length == *length,
+            RequestKind::Set(Setting::ClusterVersion { version, .. }) => {
+                view.cluster_version >= *version
+            }
             RequestKind::AbortJoint { .. } => config.next.is_none(),
             // The same names may stand for new storage ids, so the ids must have changed. An abort
             // changes neither.
@@ -561,14 +559,11 @@ impl PendingRequest {
 
 /// Whether two requests are about the same thing, so that the later one replaces the earlier.
 fn replaces(later: &RequestKind, earlier: &RequestKind) -> bool {
-    use RequestKind::{AbortJoint, Change, SetLeaseLength};
+    use RequestKind::{AbortJoint, Change, Set};
     match (later, earlier) {
         (Change { .. } | AbortJoint { .. }, Change { .. } | AbortJoint { .. }) => true,
-        // This kind stands for two requests: another lease length, and a higher cluster version.
-        (SetLeaseLength { .. }, SetLeaseLength { .. }) => {
-            later.raises_to().is_some() == earlier.raises_to().is_some()
-        }
-        _ => std::mem::discriminant(later) == std::mem::discriminant(earlier),
+        (Set(later), Set(earlier)) => discriminant(later) == discriminant(earlier),
+        _ => discriminant(later) == discriminant(earlier),
     }
 }
 

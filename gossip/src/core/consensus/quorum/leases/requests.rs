@@ -13,7 +13,7 @@ use crate::core::consensus::quorum::observations::Observations;
 use crate::core::consensus::quorum::reconfig::Reconfig;
 use crate::core::types::identity::{Identity, NodeId};
 use crate::core::types::quorum_status::Denial;
-use crate::core::types::view::{Delta, Inapplicable, Subject, View};
+use crate::core::types::view::{Delta, Inapplicable, Setting, Subject, View};
 
 /// The maximum length of the queue. Beyond that a request is dropped, and its sender retries. There
 /// is room for a grant and a release of every lease that a view can hold. Each request scans the
@@ -77,10 +77,12 @@ impl RequestQueue {
         // request either, since another voter's settings may allow it. Once proposed, every voter
         // accepts it: a value that some accept and others refuse would block all later decisions
         // (P3).
-        let refused = match (kind.raises_to(), kind) {
+        let refused = match *kind {
             // The cluster would lose a voter that does not support the version.
-            (Some(version), _) => !voters_support(cx, observations, &view, version),
-            (None, RequestKind::SetLeaseLength { length }) => {
+            RequestKind::Set(Setting::ClusterVersion { version, .. }) => {
+                !voters_support(cx, observations, &view, version)
+            }
+            RequestKind::Set(Setting::LeaseLength(length)) => {
                 cx.settings.check_lease_length(length.get()).is_err()
             }
             _ => false,
@@ -294,7 +296,7 @@ impl Request {
             RequestKind::Leave => {
                 Delta::Leave(Subject { id: owner.id, incarnation: owner.incarnation })
             }
-            RequestKind::SetLeaseLength { length } => Delta::SetLeaseLength(*length),
+            RequestKind::Set(setting) => Delta::Set(*setting),
             RequestKind::AbortJoint { .. } => Delta::AbortJoint,
             RequestKind::Change { .. } => return None,
         })

@@ -8,7 +8,9 @@ use serde::{Deserialize, Serialize};
 
 use crate::codec::{self, Minor};
 use crate::core::types::identity::{NodeId, StorageId};
-use crate::core::types::view::{Delta, Epoch, LeaseLength, Table, VOTERS_MAX, View, majority};
+use crate::core::types::view::{
+    Delta, Epoch, LeaseLength, Setting, Table, VOTERS_MAX, View, majority,
+};
 
 /// The record of a cluster that has never run. It is ASCII text, and the same for all clusters and
 /// settings.
@@ -255,9 +257,7 @@ impl Record {
 /// version, and then sets none.
 fn lease_length_of(delta: &Delta) -> Option<Duration> {
     match delta {
-        Delta::SetLeaseLength(length) if length.cluster_version() == Minor::FIRST => {
-            Some(length.get())
-        }
+        Delta::Set(Setting::LeaseLength(length)) => Some(length.get()),
         _ => None,
     }
 }

@@ -168,7 +168,8 @@ pub(super) fn take_over(
     let before = before.cloned().unwrap_or_else(|| {
         // Zero stands for "no cluster id" on the wire.
         let id = ClusterId(cx.rng.word().max(1));
-        View::first(id, Voters::default(), cx.settings.lease_length.at(Minor::CLUSTER_VERSION))
+        let first = View::first(id, Voters::default(), cx.settings.lease_length);
+        View { cluster_version: Minor::CLUSTER_VERSION, ..first }
     });
     let clock = wall.map_or(0, |wall| wall.as_millis().min(CLOCK_EPOCH_MAX.into()) as u64);
     let epoch = before

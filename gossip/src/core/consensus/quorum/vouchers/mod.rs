@@ -15,7 +15,6 @@ use self::received::Vouched;
 use super::context::Context;
 use super::leases::holder::Leases;
 use super::settings::lease_of;
-use crate::codec::Minor;
 use crate::core::types::identity::{Identity, StorageId};
 use crate::core::types::quorum_status::QuorumStatus;
 use crate::core::types::time::Moment;
@@ -186,9 +185,7 @@ impl Vouchers {
             return None;
         }
         let given = self.given.vouch(view, &cx.identity.storage, to, receipt);
-        // A node that does not support the cluster version still gets vouchers, and must be able to
-        // decode them.
-        given.then_some((view.voter_config.since, view.lease_length.at(Minor::FIRST)))
+        given.then_some((view.voter_config.since, view.lease_length))
     }
 
     pub(super) fn receive(
