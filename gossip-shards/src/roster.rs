@@ -90,14 +90,14 @@ impl Roster {
         let mut before = std::mem::take(&mut self.members);
         // A node without a disk may rejoin a new cluster, whose tokens begin again.
         before.retain(|_| {
-            self.view.as_ref().is_some_and(|known| known.cluster_id == view.cluster_id)
+            self.view.as_ref().is_some_and(|known| known.cluster_id() == view.cluster_id())
         });
-        for (name, grant) in view.leases.iter() {
+        for (name, owner, token) in view.leases() {
             let Some((count, slot)) = self.group.parse_lease(name.as_str()) else { continue };
-            let known = before.iter().find(|member| member.token == grant.token);
+            let known = before.iter().find(|member| member.token == token);
             self.members.push(known.cloned().unwrap_or_else(|| Member {
-                owner: Owner(Arc::new(grant.owner.clone())),
-                token: grant.token,
+                owner: Owner(Arc::new(owner.clone())),
+                token,
                 count,
                 slot,
                 record: None,
@@ -139,7 +139,7 @@ impl Roster {
     }
 
     pub(crate) fn lists(&self, lease: &Lease) -> bool {
-        self.view().is_some_and(|view| view.cluster_id == lease.cluster_id())
+        self.view().is_some_and(|view| view.cluster_id() == lease.cluster_id())
             && self.members.iter().any(|member| member.token == lease.token())
     }
 

@@ -31,6 +31,9 @@ const BODY_MAX: usize = 4 << 20;
 
 type AnyError = Box<dyn Error + Send + Sync>;
 
+/// The time allowed for a call until a node sets another, as when a store is used without one.
+pub(crate) const REQUEST_TIMEOUT: Duration = Duration::from_secs(5);
+
 /// How long one call of a store may take, if the node drops it after `timeout`. It ends earlier, so
 /// that the error can name the server.
 pub(crate) fn call_timeout(timeout: Duration) -> Duration {

@@ -4,7 +4,7 @@ use std::path::PathBuf;
 use std::time::Duration;
 
 use base64ct::{Base64, Encoding as _};
-use gossip::store::{REQUEST_TIMEOUT, Store, StoreError, Version};
+use gossip::store::{Store, StoreError, Version};
 use hyper::header::{AUTHORIZATION, HeaderValue};
 use hyper::{Request, StatusCode};
 use serde::Deserialize;
@@ -12,7 +12,7 @@ use serde::de::DeserializeOwned;
 use serde_json::{Value, json};
 use tokio::time::Instant;
 
-use crate::endpoint::{self, Endpoint, Failure, Response, call_timeout};
+use crate::endpoint::{self, Endpoint, Failure, REQUEST_TIMEOUT, Response, call_timeout};
 use crate::endpoint_timeouts::{Access, ENDPOINT_TIMEOUT_MIN, EndpointTimeouts};
 use crate::error::SetupError;
 use crate::file;

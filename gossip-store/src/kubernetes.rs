@@ -9,7 +9,8 @@ use std::path::PathBuf;
 use std::time::Duration;
 
 use base64ct::{Base64, Encoding as _};
-use gossip::store::{REQUEST_TIMEOUT, Record, Store, StoreError, Version};
+use gossip::store::{Store, StoreError, Version};
+use gossip::voters::View;
 use hyper::body::Bytes;
 use hyper::header::{AUTHORIZATION, HeaderValue};
 use hyper::{Method, Request, StatusCode};
@@ -17,7 +18,7 @@ use serde::{Deserialize, Serialize};
 use serde_json::{Map, Value};
 use tokio::time::Instant;
 
-use crate::endpoint::{self, Endpoint, Failure, Response, call_timeout};
+use crate::endpoint::{self, Endpoint, Failure, REQUEST_TIMEOUT, Response, call_timeout};
 use crate::error::SetupError;
 use crate::file;
 use crate::tls::Tls;
@@ -307,9 +308,9 @@ impl Store for Kubernetes {
 
 /// The name of the node that holds a lease according to a record.
 fn holder(record: &[u8], lease: &str) -> Option<String> {
-    let view = Record::decode(record).ok()?.view?;
-    let (_, grant) = view.leases.iter().find(|(name, _)| name.as_str() == lease)?;
-    Some(grant.owner.id.to_string())
+    let view = View::from_record(record)?;
+    let (_, holder, _) = view.leases().find(|(name, ..)| name.as_str() == lease)?;
+    Some(holder.id.to_string())
 }
 
 /// The value at a JSON pointer into the `details` of a Status object, or null.

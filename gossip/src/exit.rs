@@ -37,4 +37,3 @@ pub use crate::driver::exit::notify::{NotifyError, Outcome, files, notify};
 pub use crate::driver::exit::writer::DIR_VARIABLE;
 pub use crate::driver::handover::Handover;
 pub use crate::handle::exit::ExternalWork;
-pub use crate::wire::ExitNotice;

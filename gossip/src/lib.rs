@@ -4,10 +4,54 @@
 //! process starts a [`Node`], which joins the cluster through a few known addresses, its *seeds*,
 //! and then exchanges heartbeats with other members.
 //!
-//! A node can tell you about failures in three ways. Most programs need only the first:
+//! Most programs need only a [`Pool`], which is the set of members that can receive requests. A
+//! pool drops a member that fails, and adds it again when it recovers. It needs no disk and no
+//! other server. This program runs two nodes in one process:
 //!
-//! - A **pool** ([`Node::pool`]) is this node's list of the members that can receive requests. It
-//!   drops a member that fails, and adds the member again when it recovers.
+//! ```
+//! # #[cfg(feature = "tokio")]
+//! # #[tokio::main(flavor = "current_thread")]
+//! # async fn main() -> Result<(), Box<dyn std::error::Error>> {
+//! use gossip::Node;
+//!
+//! // The first node has no seeds. By default, a node listens on a free loopback port.
+//! let one = Node::builder("demo", "one").start_on_thread().await?;
+//!
+//! // Every other node joins through a seed.
+//! let two = Node::builder("demo", "two").seed(one.addr().to_string());
+//! let two = two.metadata("role", "cache").start_on_thread().await?;
+//!
+//! // The live members with that role, and the one that owns a key.
+//! let pool = one.pool().with("role", "cache").build().await?;
+//! let caches = pool.wait_for(|caches| !caches.is_empty()).await?;
+//! assert_eq!(caches.owner("user/7").map(|owner| owner.id()), Some(two.id()));
+//!
+//! two.leave().await?; // a graceful leave, which is not reported as a failure
+//! one.shutdown().await;
+//! # Ok(())
+//! # }
+//! # #[cfg(not(feature = "tokio"))]
+//! # fn main() {}
+//! ```
+//!
+//! Three methods list the members, each for another purpose:
+//!
+//! | Method | Gives you | Use it to |
+//! | --- | --- | --- |
+//! | [`Node::pool`] | the members that can receive requests now, kept up to date | route requests, or spread keys over the members |
+//! | [`Node::members`] | every known [`Member`] at this moment, including those that are suspected, not ready or draining | show or inspect the cluster |
+//! | [`Node::watch`] | that same list, again each time that it changes | keep such a display up to date |
+//!
+//! To react to single changes, such as a member that has joined, read [`Node::events`].
+//!
+//! The library logs through `tracing`. Install a subscriber, such as `tracing_subscriber::fmt`, so
+//! that you see its warnings. For example, a node with a wrong seed address starts without an error
+//! and runs alone, and a warning in the log tells you why.
+//!
+//! # Suspicion levels and verdicts
+//!
+//! If a pool is not enough, a node can tell you about failures in two further ways:
+//!
 //! - A **suspicion level** ([`Node::suspicion_level`]) is a number that says how strongly this node
 //!   suspects that a member has failed. It comes from a phi accrual failure detector, stays near 0
 //!   while the member responds, and keeps rising after a crash. Use it for cheap, reversible
@@ -49,57 +93,6 @@
 //! # }
 //! ```
 //!
-//! The library logs through `tracing`. Install a subscriber, such as `tracing_subscriber::fmt`, so
-//! that you see its warnings. For example, a node with a wrong seed address starts without an error
-//! and runs alone, and a warning in the log tells you why.
-//!
-//! # Members and pools
-//!
-//! The membership protocol is based on SWIM: nodes probe each other both directly and through other
-//! members, and they piggyback updates on heartbeats. You can use the member list, suspicion levels
-//! and pools without any voters, and without a disk.
-//!
-//! You configure and start a [`Node`] with a [`Builder`]. The node lists each [`Member`] of the
-//! cluster, and reports each change as an [`Event`]. A [`Pool`] contains the members that can
-//! receive requests, and assigns keys to them. This program runs two nodes in one process:
-//!
-//! ```
-//! # #[cfg(feature = "tokio")]
-//! # #[tokio::main(flavor = "current_thread")]
-//! # async fn main() -> Result<(), Box<dyn std::error::Error>> {
-//! use gossip::{Event, Node};
-//!
-//! // The first node has no seeds. By default, a node listens on a free loopback port.
-//! let one = Node::builder("demo", "one").start_on_thread().await?;
-//!
-//! // Every other node joins through a seed.
-//! let two = Node::builder("demo", "two").seed(one.addr().to_string());
-//! let two = two.metadata("role", "cache").start_on_thread().await?;
-//!
-//! let mut events = one.events();
-//! while let Some(event) = events.next().await {
-//!     if let Event::Joined { id, addr, .. } = event {
-//!         println!("{id} joined at {addr}");
-//!         break;
-//!     }
-//! }
-//! for member in one.members().await? {
-//!     println!("{member}");
-//! }
-//!
-//! // The live members with that role, and the one that owns a key.
-//! let pool = one.pool().with("role", "cache").build().await?;
-//! let caches = pool.wait_for(|caches| !caches.is_empty()).await?;
-//! assert_eq!(caches.owner("user/7").map(|owner| owner.id()), Some(two.id()));
-//!
-//! two.leave().await?; // a graceful leave, which is not reported as a failure
-//! one.shutdown().await;
-//! # Ok(())
-//! # }
-//! # #[cfg(not(feature = "tokio"))]
-//! # fn main() {}
-//! ```
-//!
 //! # Where to go next
 //!
 //! | To | See |
@@ -119,6 +112,9 @@
 //! describes what happens when a node crashes, pauses, is cut off or shuts down.
 //!
 //! # How it works
+//!
+//! The membership protocol is based on SWIM: nodes probe each other both directly and through other
+//! members, and they piggyback updates on heartbeats.
 //!
 //! - **Heartbeats.** A node sends heartbeats to its *neighbours*. In a small cluster, all members
 //!   are neighbours of each other. In a large cluster, each node has about ten, which are chosen on
@@ -156,16 +152,18 @@
 //!   has only the state machines in [`core`] and [`pool`].
 //! - `crypto` (included in `tokio`) provides authenticated encryption of datagrams ([`crypto`]),
 //!   which you can also use with other runtimes.
-//! - `stream` adds [`Events::stream`], [`Watch::stream`] and [`pool::Changes::stream`], for use
+//! - `stream` adds `Events::stream`, `Watch::stream` and `pool::Changes::stream`, for use
 //!   with the combinators of `futures`.
-//! - `tower` adds [`Pool::discover`], which connects a pool to a tower load balancer.
+//! - `tower` adds `Pool::discover`, which connects a pool to a tower load balancer.
 //! - `fencing` converts a lease's fencing token to the token type of the crate `fencing-gate`.
-//! - `testing` runs nodes and your own tasks on an [in-memory network](testing), where you can
-//!   inject faults.
-//! - `turmoil` runs nodes [in a turmoil simulation](testing::turmoil).
+//! - `testing` runs nodes and your own tasks on an in-memory network (`gossip::testing`), where you
+//!   can inject faults.
+//! - `turmoil` runs nodes in a turmoil simulation (`gossip::testing::turmoil`).
 //! - `faults` injects loss, delay and partitions between a node and its socket, for tests.
 //! - `faulty-links` provides only the link emulator of `faults`, which does no I/O. It is meant for
 //!   programs that relay datagrams.
+//! - `internals` exposes the wire format and the consensus to this project's simulator, fuzzers and
+//!   benchmarks. Do not use it, because these items change without notice.
 //!
 //! # Limits
 //!
@@ -179,6 +177,11 @@
 //! `SO_EXCLUSIVEADDRUSE` and tolerates errors about oversized or undelivered datagrams. On FreeBSD
 //! and macOS, it falls back to smaller socket buffers. Leases have [a weaker
 //! guarantee](lease#platforms) on some of these systems.
+
+#![cfg_attr(
+    not(feature = "internals"),
+    allow(dead_code, unreachable_pub, reason = "only the feature `internals` exports some items")
+)]
 
 pub mod clock;
 mod codec;
@@ -210,9 +213,11 @@ pub mod testing;
 #[cfg(feature = "tokio")]
 pub mod transport;
 pub mod voters;
-// Public for dissectors, fuzzers and simulators. Neither applications nor drivers need it.
-#[doc(hidden)]
+#[cfg(feature = "internals")]
 pub mod wire;
+#[cfg(not(feature = "internals"))]
+#[allow(unused_imports, reason = "some items are only exported")]
+mod wire;
 
 pub use config::{Config, ConfigBuilder};
 #[cfg(feature = "tokio")]

@@ -16,8 +16,8 @@
 //! - [`DetectorReading`] is the state of the failure detector for one neighbour, as
 //!   [`Node::detector`](crate::Node::detector) returns it.
 
-pub use crate::core::DetectorReading;
 pub use crate::core::events::event::Refusal;
+pub use crate::core::failure_detection::heartbeats::DetectorReading;
 pub use crate::core::node::member::Link;
 pub use crate::core::types::health::Health;
 pub use crate::core::types::identity::{BootId, StorageId, Version};

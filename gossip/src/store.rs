@@ -20,16 +20,14 @@
 
 use std::time::Duration;
 
-pub use crate::core::quorum::record::{Claim, INITIAL_RECORD, Record, RecordError, Registration};
+pub use crate::core::consensus::quorum::record::INITIAL_RECORD;
+#[cfg(feature = "internals")]
+pub use crate::core::consensus::quorum::record::{Claim, Record, RecordError, Registration};
 pub use crate::core::types::store::{
     PendingTakeover, StoreCounters, StoreError, StoreReply, StoreRequest, StoreStatus, Version,
 };
 #[cfg(feature = "tokio")]
 pub use crate::driver::dns::Resolver;
-
-/// The time that a [`Store`] should allow for a call until it is [told
-/// another](Store::set_timeout), as when it is used without a node.
-pub const REQUEST_TIMEOUT: Duration = Duration::from_secs(5);
 
 /// One record in a linearizable store with compare-and-swap.
 ///

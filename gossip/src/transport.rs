@@ -1,4 +1,4 @@
-//! Sends a node's datagrams over something other than UDP.
+//! Sends a node's datagrams over something other than UDP, or [checks a path](probe) over UDP.
 //!
 //! A node normally opens its own UDP socket. To use something else, implement [`Transport`] and
 //! pass it to [`Builder::transport`](crate::Builder::transport). Like UDP, your transport may lose,
@@ -19,3 +19,4 @@
 
 pub use crate::codec::limits::DATAGRAM_MAX;
 pub use crate::driver::net::transport::Transport;
+pub use crate::driver::probe::{ProbeOutcome, probe};

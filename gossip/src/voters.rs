@@ -24,7 +24,7 @@
 //!
 //! let cluster_id = node.cluster_id().await?; // waits for the first view
 //! let view = node.view().await?.ok_or("no view")?;
-//! println!("view {} of cluster {cluster_id}", view.epoch);
+//! println!("view {} of cluster {cluster_id}", view.epoch());
 //!
 //! // The voters record how each member ends, here by a graceful leave.
 //! let worker = Node::builder("demo", "n2").seed(node.addr().to_string());
@@ -70,12 +70,10 @@
 //!
 //! `docs/design/protocol.md` in the repository specifies the rules.
 
+pub use crate::core::consensus::quorum::hard_state::StorageState;
 pub use crate::core::events::voter_health::{VoterCondition, VoterHealth};
-pub use crate::core::quorum::hard_state::StorageState;
 pub use crate::core::types::quorum_status::QuorumStatus;
-pub use crate::core::types::view::{
-    Cause, Grant, LeaseLength, Suspension, Table, Tombstone, View, VoterConfig, Voters,
-};
+pub use crate::core::types::view::View;
 pub use crate::core::voting::status::cluster_version::ClusterVersion;
 #[cfg(feature = "tokio")]
 pub use crate::driver::OnEviction;

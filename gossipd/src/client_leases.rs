@@ -215,7 +215,7 @@ impl ClientLeases {
         &self,
         node: &Node,
     ) -> Result<Option<(Handover, Vec<Holder>)>, Stopped> {
-        let Some(length) = node.view().await?.map(|view| view.lease_length.get()) else {
+        let Some(length) = node.view().await?.map(|view| view.lease_length()) else {
             return Ok(None);
         };
         // A last renewal gives each holder all the time that the voters have promised.
@@ -276,9 +276,9 @@ async fn why_late(node: &Node, lease: &LeaseName) -> Problem {
             }
             Err(stopped) => return stopped.into(),
         };
-        match view.leases.get(lease) {
-            Some(grant) if grant.owner.id != *node.id() => {
-                return late(&format!("{} holds it", grant.owner.id));
+        match view.holder(lease) {
+            Some((holder, _)) if holder.id != *node.id() => {
+                return late(&format!("{} holds it", holder.id));
             }
             _ => sleep(POLL_INTERVAL).await,
         }

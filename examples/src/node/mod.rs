@@ -320,7 +320,7 @@ impl Session {
                 self.printer.print(Report::clocks(&clock, &members));
             }
             Command::Standing => {
-                let epoch = self.node.view().await?.map(|view| view.epoch);
+                let epoch = self.node.view().await?.map(|view| view.epoch());
                 let (standing, storage) = (self.node.quorum_status(), self.node.storage());
                 self.printer.print(Report::standing(self.node.id(), standing, epoch, storage));
             }
@@ -355,7 +355,7 @@ impl Session {
     async fn levels(&self) -> Result<BTreeMap<NodeId, f64>, Stopped> {
         let mut levels = self.node.suspicion_levels().await?;
         if let Some(view) = self.node.view().await? {
-            for id in view.tombstones.keys() {
+            for id in view.departed() {
                 levels.extend(self.node.suspicion_level(id).await?.map(|it| (id.clone(), it)));
             }
         }

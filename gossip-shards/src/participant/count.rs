@@ -41,8 +41,7 @@ pub(super) async fn wait_for_own(context: &Context, observer: &mut Observer) -> 
 /// A lease with another count may be about to end: its holder may have crashed, or this node's view
 /// may be the old one from its disk.
 async fn wait_for_other_leases(context: &Context, observer: &mut Observer) -> Result<(), Error> {
-    let lease_length =
-        observer.roster().view().map(|view| view.lease_length.get()).unwrap_or_default();
+    let lease_length = observer.roster().view().map(|view| view.lease_length()).unwrap_or_default();
     let deadline = Instant::now() + 2 * lease_length + context.deadlines.stall;
     while let Err(error) = check(&context.group, observer.roster()) {
         // If it was the only participant, this process is the correction of its previous one.

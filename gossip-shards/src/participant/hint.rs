@@ -17,7 +17,7 @@ pub(super) struct Hint {
 }
 
 pub(crate) fn encode(view: &View, count: usize) -> Vec<u8> {
-    [view.cluster_id.0, view.epoch.get(), count as u64].map(u64::to_le_bytes).concat()
+    [view.cluster_id().0, view.epoch().get(), count as u64].map(u64::to_le_bytes).concat()
 }
 
 pub(crate) fn decode(bytes: &[u8]) -> Option<[u64; 3]> {
@@ -34,6 +34,6 @@ pub(super) fn all<'a>(
         let [cluster, epoch, count] = decode(state.get(&key)?)?;
         let hint =
             Hint { epoch, count: count.try_into().ok()?, is_live: state.status() == Status::Live };
-        (cluster == view.cluster_id.0).then_some((id, hint))
+        (cluster == view.cluster_id().0).then_some((id, hint))
     })
 }

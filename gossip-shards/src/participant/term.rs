@@ -142,7 +142,7 @@ impl<'a, H: Handler> Term<'a, H> {
             }
             self.arrivals = None;
         }
-        self.assignment.update(roster, view.epoch);
+        self.assignment.update(roster, view.epoch());
         self.new_view.set_wanted(self.context, self.assignment.needs_new_view());
 
         if self.assignment.has_drained() {
@@ -156,7 +156,7 @@ impl<'a, H: Handler> Term<'a, H> {
         // By then a sound participant has handed over, and any other has lost its lease. So the
         // fault is that this node does not get their records.
         let Deadlines { prepare, stop, stall } = self.context.deadlines;
-        let patience = prepare + stop + 2 * stall + 2 * view.lease_length.get();
+        let patience = prepare + stop + 2 * stall + 2 * view.lease_length();
         if self.assignment.blocked_since().is_some_and(|since| now >= since + patience) {
             return Ok(Some(End::GaveUp("the records of other participants do not arrive")));
         }

@@ -45,7 +45,7 @@ async fn of_two_counts_that_start_together_one_runs_and_the_other_is_refused() -
     };
     assert!(matches!(refused, Err(Error::OtherCount { theirs, .. }) if theirs == count));
     let view = cluster.voters[0].view().await?.ok_or("no view")?;
-    assert!(view.epoch.get() >= 2, "both were granted a slot");
+    assert!(view.epoch().get() >= 2, "both were granted a slot");
     tokio::select! {
         biased;
         _ = async { if winner == "a" { one.await } else { other.await } } => panic!("it ends"),
@@ -205,6 +205,6 @@ async fn a_second_participant_is_refused_even_if_it_has_won_another_slot() -> Ou
     };
     let (first, second) = tokio::join!(node.acquire("shards/orders/16/5"), second);
     assert!(matches!(second?, Err(Error::AlreadyParticipating)));
-    assert!(node.view().await?.is_some_and(|view| first.is_ok_and(|it| view.epoch > it.token())));
+    assert!(node.view().await?.is_some_and(|view| first.is_ok_and(|it| view.epoch() > it.token())));
     cluster.checker.result()
 }

@@ -99,7 +99,8 @@ async fn a_shard_that_returns_during_its_stop_restarts_after_that_with_a_higher_
     cluster.checker.result()
 }
 
-/// <https://github.com/golemcloud/golem/pull/3766>, <https://github.com/akkadotnet/akka.net/pull/8055>
+/// <https://github.com/golemcloud/golem/pull/3766>,
+/// <https://github.com/akkadotnet/akka.net/pull/8055>
 #[tokio::test(start_paused = true)]
 async fn a_stuck_preparation_and_a_stuck_stop_delay_a_move_only_until_their_deadlines() -> Outcome {
     let network = Network::new(1);
@@ -141,7 +142,8 @@ async fn the_eviction_of_either_side_ends_a_move() -> Outcome {
     Ok(())
 }
 
-/// <https://github.com/akkadotnet/akka.net/pull/4000>, <https://github.com/akka/akka-core/issues/29549>
+/// <https://github.com/akkadotnet/akka.net/pull/4000>,
+/// <https://github.com/akka/akka-core/issues/29549>
 #[tokio::test(start_paused = true)]
 async fn two_drains_at_once_finish_and_so_does_the_last() -> Outcome {
     let network = Network::new(1);
@@ -151,11 +153,12 @@ async fn two_drains_at_once_finish_and_so_does_the_last() -> Outcome {
     timeout(SECOND, cluster.served_by(&["c"])).await?;
     timeout(SECOND, all[2].shards.drain()).await?;
     assert!(cluster.checker.servers().is_empty());
-    assert!(all[2].node.view().await?.is_some_and(|view| view.leases.is_empty()));
+    assert!(all[2].node.view().await?.is_some_and(|view| view.leases().next().is_none()));
     cluster.checker.result()
 }
 
-/// <https://github.com/golemcloud/golem/pull/3834>, <https://github.com/temporalio/temporal/issues/11108>
+/// <https://github.com/golemcloud/golem/pull/3834>,
+/// <https://github.com/temporalio/temporal/issues/11108>
 #[tokio::test(start_paused = true)]
 async fn a_stalled_task_loses_its_shards_although_node_and_handlers_run() -> Outcome {
     let network = Network::new(1);
@@ -217,7 +220,7 @@ async fn participants_that_race_for_a_slot_get_the_lowest_ones() -> Outcome {
     }
     sleep(3 * SECOND).await;
     let view = cluster.voters[0].view().await?.ok_or("no view")?;
-    let slots: Vec<String> = view.leases.keys().map(ToString::to_string).collect();
+    let slots: Vec<String> = view.leases().map(|(name, ..)| name.to_string()).collect();
     assert_eq!(slots, Vec::from_iter((0..6).map(|slot| format!("shards/orders/60/{slot}"))));
     let servers = cluster.checker.servers();
     assert!(names.iter().all(|name| servers.iter().filter(|it| it == name).count() == COUNT / 6));

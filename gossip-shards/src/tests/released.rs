@@ -3,8 +3,9 @@
 use std::fs;
 use std::path::Path;
 
+use gossip::core::quorum::{LeaseLength, Voters};
 use gossip::lease::{ClusterId, Epoch};
-use gossip::voters::{LeaseLength, View, Voters};
+use gossip::voters::View;
 use serde::Deserialize;
 
 use super::SECOND;

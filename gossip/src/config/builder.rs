@@ -6,7 +6,7 @@ use std::time::Duration;
 use serde::{Deserialize, Deserializer, Serialize, Serializer, de};
 
 use super::settings::{Config, ConfigBuilder, Settings};
-use crate::core::quorum::LeaseConstraints;
+use crate::core::consensus::quorum::LeaseConstraints;
 use crate::core::types::view::ClusterId;
 use crate::input_error::ConfigError;
 

@@ -126,25 +126,29 @@ pub(crate) mod voting;
 ///
 /// [`Node`] uses Paxos. A program that drives a [`Quorum`](quorum::Quorum) itself can supply any
 /// engine that agrees on opaque values, such as a key-value store with transactions.
-#[doc(hidden)]
+#[cfg(feature = "internals")]
 pub mod register {
     pub use super::consensus::paxos::{Acceptor, Ballot, Paxos, RegisterMessage, Round};
-    pub use super::quorum::{Register, RegisterContext};
+    pub use super::consensus::quorum::{Register, RegisterContext};
 }
 
-pub use self::clocks::Clock;
-pub use self::consensus::quorum;
+/// The state that a driver stores for the voters' decisions, and the deadline of leases.
+pub mod quorum {
+    #[cfg(feature = "internals")]
+    pub use super::consensus::quorum::*;
+    pub use super::consensus::quorum::{Durable, Moment};
+}
+
 pub use self::context::outbox::Transmit;
-pub use self::failure_detection::heartbeats::{DetectorReading, read_delay_max};
-pub use self::lifecycle::rejoin_backoff::RejoinBackoff;
 pub use self::lifecycle::{End, Rejoin, RejoinReason};
-pub use self::membership::roster::Roster;
-pub use self::node::handover::Handover;
 pub use self::node::rejoin::RejoinSetup;
 pub use self::node::{Node, Setup};
-pub use self::types::identity::InstanceId;
 pub use self::types::time::Now;
 pub use crate::codec::limits::DATAGRAM_MAX;
 pub use crate::codec::minor::Minor;
-pub use crate::wire::classify::looks_like_heartbeat;
-pub use crate::wire::frame::Reject;
+
+#[cfg(feature = "internals")]
+pub use self::{
+    clocks::Clock, failure_detection::heartbeats::read_delay_max,
+    lifecycle::rejoin_backoff::RejoinBackoff, membership::roster::Roster, node::handover::Handover,
+};

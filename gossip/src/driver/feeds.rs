@@ -224,8 +224,8 @@ mod tests {
 
     use super::*;
     use crate::core::Setup;
+    use crate::core::consensus::quorum::Durable;
     use crate::core::pool::{Filter, HOLD_DEFAULT};
-    use crate::core::quorum::Durable;
     use crate::core::types::identity::{BootId, StorageId, Version};
     use crate::driver::no_voters::NoVotersWarning;
     use crate::{Config, Identity, Incarnation, Metadata, NodeId, Record, Status};

@@ -38,7 +38,7 @@ pub struct Handover(pub(crate) Box<Parts>);
 #[derive(Debug, Serialize, Deserialize)]
 pub(crate) struct Parts {
     pub(super) cluster: String,
-    pub(crate) core: core::Handover,
+    pub(crate) core: core::node::handover::Handover,
     pub(super) counts: Counts,
     /// The host's `boot` and `raw` clocks at the moment from which the node counts its time.
     pub(super) origin: [Duration; 2],

@@ -12,7 +12,7 @@ use tokio::sync::{mpsc, oneshot};
 
 use super::command::{AcquireError, Command, LeaseReply, OwnedLease};
 use crate::core::Node as Core;
-use crate::core::quorum::{LEASES_MAX, Wanted};
+use crate::core::consensus::quorum::{LEASES_MAX, Wanted};
 use crate::core::types::quorum_status::Denial;
 use crate::core::types::view::{Epoch, LeaseName};
 use crate::driver::shared_status::{LeaseCell, SharedStatus};
@@ -277,7 +277,7 @@ fn wanted(core: &Core, lease: &LeaseName) -> Option<Wanted> {
 mod tests {
     use super::*;
     use crate::core::Setup;
-    use crate::core::quorum::Durable;
+    use crate::core::consensus::quorum::Durable;
     use crate::core::types::identity::{BootId, StorageId};
     use crate::driver::clock::Clocks;
     use crate::{Config, Identity, Incarnation, Metadata, NodeId};

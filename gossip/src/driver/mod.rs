@@ -4,7 +4,8 @@
 //! passes commands, datagrams and time to the core, sends the core's datagrams, and publishes its
 //! events and status. All protocol decisions belong to the core.
 //!
-//! A node on a test network gets all of these from its [`platform`] instead of the operating system.
+//! A node on a test network gets all of these from its [`platform`] instead of the operating
+//! system.
 
 mod address_log;
 mod blocked_runtime;
@@ -32,6 +33,7 @@ mod no_voters;
 mod on_eviction;
 mod overload_log;
 pub(crate) mod platform;
+pub(crate) mod probe;
 pub(crate) mod seed_parsing;
 pub(crate) mod seeds;
 pub(crate) mod shared_status;

@@ -10,7 +10,7 @@ use tokio::sync::oneshot;
 use super::error::{StopReason, StorageError};
 use super::storage::Storage;
 use crate::Incarnation;
-use crate::core::quorum::Durable;
+use crate::core::consensus::quorum::Durable;
 use crate::core::types::identity::StorageId;
 use crate::core::{Node as Core, Now};
 use crate::driver::disk_thread::Worker;

@@ -21,8 +21,8 @@ impl Node {
     /// decisions arrive as events.
     ///
     /// 1. Call [`members`](Self::members).
-    /// 2. Get the [`view`](Self::view). Its `gone` and `suspended` hold everything that has been
-    ///    decided.
+    /// 2. Get the [`view`](Self::view). Its `tombstones` and `suspended` hold everything that has
+    ///    been decided.
     /// 3. Get the [`verdict`](Self::verdict) on each node that you knew before and that is no
     ///    longer a member.
     pub fn events(&self) -> Events {

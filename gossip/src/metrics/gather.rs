@@ -4,9 +4,9 @@ use std::time::{Duration, UNIX_EPOCH};
 
 use super::{Kind, Metric, Metrics};
 use crate::core::Node;
+use crate::core::consensus::quorum::StorageState;
 use crate::core::events::counters::Counters;
 use crate::core::events::voter_health::VoterCondition;
-use crate::core::quorum::StorageState;
 use crate::core::state::Status;
 use crate::core::types::exclusion::Exclusion;
 use crate::core::types::quorum_status::QuorumStatus;

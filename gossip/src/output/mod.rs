@@ -9,7 +9,7 @@ mod text;
 #[cfg(feature = "tokio")]
 pub(crate) use text::event::{log_missing_voters, log_problem};
 
-use crate::core::quorum::Voters;
+use crate::core::consensus::quorum::Voters;
 use crate::core::types::view::Epoch;
 use crate::{NodeId, Verdict};
 

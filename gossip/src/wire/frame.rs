@@ -79,7 +79,7 @@ pub enum Reject {
 impl Reject {
     pub(crate) const COUNT: usize = Self::Replay as usize + 1;
 
-    /// All reasons that [`decode`] returns, in the order of its checks. The others come from the
+    /// All reasons that decoding returns, in the order of its checks. The others come from the
     /// module `crypto`.
     pub const ALL: [Self; 10] = [
         Self::Size,

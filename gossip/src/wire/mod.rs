@@ -45,7 +45,7 @@ pub use state::{StateMessage, StateRounds, StateSummary};
 
 pub use crate::codec::limits::DATAGRAM_MAX;
 pub use crate::core::consensus::paxos::{Ballot, RegisterMessage, Round};
-pub use crate::core::quorum::{Envelope, Message, QuorumStatus};
+pub use crate::core::consensus::quorum::{Envelope, Message, QuorumStatus};
 pub use crate::core::types::exit_notice::ExitNotice;
 pub use crate::core::types::identity::{InstanceId, Key};
 pub use crate::core::types::opinion::{Doubt, Doubts, Level, Opinions};

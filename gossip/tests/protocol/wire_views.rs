@@ -260,7 +260,7 @@ fn large_view() -> View {
     let (incarnation, epoch) = (Incarnation::MAX, Epoch::MAX);
     let voters = large_voters;
     View {
-        cluster_version: gossip::wire::Minor::CLUSTER_VERSION,
+        cluster_version: Minor::CLUSTER_VERSION,
         epoch,
         cluster_id: ClusterId(u64::MAX),
         voter_config: VoterConfig { since: epoch, voters: voters(), next: Some(voters()) },

@@ -230,7 +230,7 @@ impl Collector {
             Some(Report::standing(
                 &self.own,
                 node.quorum_status(),
-                view.as_ref().map(|view| view.epoch),
+                view.as_ref().map(|view| view.epoch()),
                 node.storage(),
             )),
         ];

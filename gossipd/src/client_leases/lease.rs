@@ -331,7 +331,7 @@ impl ClientLease {
     async fn renew(&self, node: &Node, stream: &Stream, last_length: &mut Option<Duration>) {
         let mut stage = self.stage.subscribe();
         loop {
-            let decided = node.view().await.ok().flatten().map(|view| view.lease_length.get());
+            let decided = node.view().await.ok().flatten().map(|view| view.lease_length());
             let decided = decided.or(*last_length).unwrap_or(KEEP_MIN);
             stage.mark_unchanged();
             let Some((good_for, _)) = self.promise() else { return };

@@ -29,9 +29,9 @@ pub(super) async fn leases(ToRead(agent): ToRead) -> Result<Json<Leases>, Proble
     let Some(view) = agent.node().view().await? else {
         return Ok(Json(Leases { leases: Vec::new(), length: None, awaited_here }));
     };
-    let leases = view.leases.keys().filter_map(|name| describe(&agent, &view, name)).collect();
+    let leases = view.leases().filter_map(|(name, ..)| describe(&agent, &view, name)).collect();
     agent.client_leases().refuse_if_handing_over()?;
-    Ok(Json(Leases { leases, length: Some(view.lease_length.get().as_secs_f64()), awaited_here }))
+    Ok(Json(Leases { leases, length: Some(view.lease_length().as_secs_f64()), awaited_here }))
 }
 
 /// The parameters for reading a lease.
@@ -61,17 +61,17 @@ pub(super) async fn lease(
 }
 
 fn describe(agent: &Agent, view: &View, name: &LeaseName) -> Option<Lease> {
-    let grant = view.leases.get(name)?;
-    let hold = agent.client_leases().get(name).filter(|hold| hold.token() == grant.token);
+    let (holder, token) = view.holder(name)?;
+    let hold = agent.client_leases().get(name).filter(|hold| hold.token() == token);
     let recalled =
         hold.as_ref().is_some_and(|hold| hold.is_recalled() || hold.has_watchdog_expired());
     let good_for =
         hold.and_then(|hold| hold.promise()).map(|(good_for, _)| good_for.as_micros() as f64 / 1e6);
     Some(Lease {
         lease: name.clone(),
-        owner: grant.owner.id.clone(),
-        token: grant.token,
-        genesis: view.cluster_id.to_string(),
+        owner: holder.id.clone(),
+        token,
+        genesis: view.cluster_id().to_string(),
         held_here: good_for.is_some(),
         good_for,
         recalled,
@@ -207,10 +207,9 @@ pub(super) async fn give_back(
     }
     let Some(hold) = hold else {
         let view = agent.node().view().await?;
-        let grant =
-            view.as_ref().and_then(|view| view.leases.get(&name)).ok_or_else(|| not_held(&name))?;
-        let message =
-            format!("lease \"{name}\" is held on {}: ask the agent there", grant.owner.id);
+        let (holder, _) =
+            view.as_ref().and_then(|view| view.holder(&name)).ok_or_else(|| not_held(&name))?;
+        let message = format!("lease \"{name}\" is held on {}: ask the agent there", holder.id);
         return Err(Problem::new(StatusCode::CONFLICT, "elsewhere", message));
     };
     hold.recall();

@@ -35,7 +35,7 @@ const OPEN_FILES: u64 = 4096;
 // Each lease can have a holder, a first request for it, and a first request for its release.
 const _: () = {
     let long =
-        STREAMS_MAX + URGENT_STREAMS_MAX + WAITERS_MAX + 3 * gossip::core::quorum::LEASES_MAX;
+        STREAMS_MAX + URGENT_STREAMS_MAX + WAITERS_MAX + 3 * gossip::voters::View::LEASES_MAX;
     assert!(long + 128 <= SOCKET_CONNECTIONS_MAX && STREAMS_MAX + 128 <= TCP_CONNECTIONS_MAX);
 };
 

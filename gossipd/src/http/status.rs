@@ -35,7 +35,7 @@ pub(super) async fn own(ToRead(agent): ToRead) -> Result<Json<Own>, Problem> {
         standing: node.quorum_status().into(),
         quorum: has_quorum(&agent).await?,
         quorum_left: node.quorum_left().map(|left| left.as_secs_f64()),
-        epoch: node.view().await?.map(|view| view.epoch),
+        epoch: node.view().await?.map(|view| view.epoch()),
         storage: node.storage().into(),
         clock_ahead: node.clock().ahead().map(|ahead| seconds([ahead.at_least, ahead.at_most])),
         node: identity.id,

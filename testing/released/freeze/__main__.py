@@ -61,7 +61,7 @@ def record(version, commit):
     part.mkdir(parents=True)
     write_golden(folder("gossip"), part)
 
-    options = ["--profile", "dev", "--target-dir", TARGET, "-p", "gossipd", "-p", "examples", "--features", "phi-detector/serde"]
+    options = ["--profile", "dev", "--target-dir", TARGET, "-p", "gossipd", "-p", "examples", "--features", "phi-detector/serde,gossip/internals"]
     run("cargo", "build", *options, "--bin", "gossipd", "--example", "write_files", "--example", "write_shards", cwd=source)
     gossipd = TARGET / "debug/gossipd"
     run(TARGET / "debug/examples/write_files", part, gossipd)

@@ -20,7 +20,8 @@ mod shard_set;
 use std::time::Duration;
 
 use gossip::lease::ClusterId;
-use gossip::voters::{LeaseLength, View, Voters};
+use gossip::core::quorum::{LeaseLength, Voters};
+use gossip::voters::View;
 use serde_json::{Value, json};
 
 use self::error::Error;

@@ -2,4 +2,4 @@
 //! Neither knows members or addresses; `core::voting` connects them to the node.
 
 pub(crate) mod paxos;
-pub mod quorum;
+pub(crate) mod quorum;

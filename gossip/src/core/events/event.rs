@@ -267,8 +267,8 @@ pub enum Event {
     },
     /// Datagrams arrive that are encrypted with an unknown key, or unencrypted although this node
     /// requires encryption. The sender has other keys or is in another cluster. The node rejects
-    /// and counts them ([`Reject::Key`](crate::core::Reject::Key)), and reports this at most once a
-    /// minute in total.
+    /// and counts them ([`Reject::Key`](crate::metrics::Reject::Key)), and reports this at most
+    /// once a minute in total.
     #[cfg(feature = "crypto")]
     KeyUnknown {
         /// The source address of one such datagram.

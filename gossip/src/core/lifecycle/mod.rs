@@ -80,9 +80,9 @@ pub enum RejoinReason {
     /// Other nodes already know this name with the same or a higher incarnation.
     TooLow,
     /// Below the low-water mark: the name is unknown, and the incarnation is not above that mark of
-    /// the tombstones ([`Refusal::BelowFloor`]).
+    /// the tombstones ([`Refusal::BelowLowWaterMark`]).
     BelowLowWaterMark,
-    /// Rolled-back storage ([`Refusal::Rewound`]). The next incarnation needs a new storage id.
+    /// Rolled-back storage ([`Refusal::RolledBack`]). The next incarnation needs a new storage id.
     RolledBack,
 }
 

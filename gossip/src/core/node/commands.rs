@@ -76,12 +76,14 @@ impl Node {
 
     /// Tells a new node that this process's previous incarnation learnt its address from other
     /// nodes, so it must follow changes. [`rejoin`](Self::rejoin) includes this.
-    pub fn set_address_learnt(&mut self) {
+    #[cfg_attr(feature = "internals", visibility::make(pub))]
+    pub(crate) fn set_address_learnt(&mut self) {
         self.own_address.follow_peers();
     }
 
     /// Whether this node has learnt its address from other nodes.
-    pub fn is_address_learnt(&self) -> bool {
+    #[cfg_attr(feature = "internals", visibility::make(pub))]
+    pub(crate) fn is_address_learnt(&self) -> bool {
         self.own_address.is_learnt()
     }
 
@@ -90,7 +92,8 @@ impl Node {
     ///
     /// The members' own newer records replace these, and none counts as heard. Nodes with a
     /// tombstone in the stored view are skipped.
-    pub fn introduce(&mut self, now: Now, records: impl IntoIterator<Item = Arc<Record>>) {
+    #[cfg_attr(feature = "internals", visibility::make(pub))]
+    pub(crate) fn introduce(&mut self, now: Now, records: impl IntoIterator<Item = Arc<Record>>) {
         self.advance(now);
         for record in records {
             let has_ended = record.status == Status::Left
@@ -109,7 +112,8 @@ impl Node {
 
     /// Like [`introduce`](Self::introduce), for a shared roster. A node that knows no other keeps
     /// only pointers until an entry changes.
-    pub fn introduce_all(&mut self, now: Now, roster: &Roster) {
+    #[cfg_attr(feature = "internals", visibility::make(pub))]
+    pub(crate) fn introduce_all(&mut self, now: Now, roster: &Roster) {
         self.advance(now);
         // The stored view may have tombstones for some of the members.
         let is_shared = self.view().is_none() && self.membership.take_over(&self.cx, roster);

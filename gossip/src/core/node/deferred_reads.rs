@@ -18,14 +18,15 @@ const HEARTBEATS_PER_POLL_MIN: f64 = 1.5;
 
 /// Deferring reads.
 impl Node {
-    /// Whether the driver may leave [heartbeats](crate::core::looks_like_heartbeat) unread from
+    /// Whether the driver may leave [heartbeats](crate::wire::looks_like_heartbeat) unread from
     /// `now` (on the `boot` clock) until the next [timeout](Self::poll_timeout). The driver must
     /// still learn their arrival times, and wake up for any other datagram.
     ///
     /// True if this node's vouchers are far from expiry and no reply is due: only heartbeats have
     /// passed for five intervals or 0.5 s. Also true during a mass failure, when CPU time is
     /// scarce, unless this node relies on vouchers.
-    pub fn heartbeats_can_wait(&self, now: Duration) -> bool {
+    #[cfg_attr(feature = "internals", visibility::make(pub))]
+    pub(crate) fn heartbeats_can_wait(&self, now: Duration) -> bool {
         self.is_idle(now) || (self.is_in_mass_failure() && !self.voting.relies_on_vouchers())
     }
 
@@ -43,7 +44,8 @@ impl Node {
     /// datagrams unread for [`read_delay_max`]. True if [heartbeats can
     /// wait](Self::heartbeats_can_wait) because no reply is due, and so many arrive that polling is
     /// cheaper than waking up for each.
-    pub fn can_wait(&self, now: Duration) -> bool {
+    #[cfg_attr(feature = "internals", visibility::make(pub))]
+    pub(crate) fn can_wait(&self, now: Duration) -> bool {
         let interval = self.cx.config.interval;
         let polls = interval.as_secs_f64() / read_delay_max(interval).as_secs_f64();
         let downloads = self.state.replicator.as_ref().is_some_and(|state| state.is_downloading());

@@ -11,7 +11,8 @@ use crate::wire::ExitNotice;
 impl Node {
     /// The addresses to which to send an [`ExitNotice`] about this node: those of its peers and of
     /// the voters.
-    pub fn exit_recipients(&self) -> impl Iterator<Item = SocketAddr> {
+    #[cfg_attr(feature = "internals", visibility::make(pub))]
+    pub(crate) fn exit_recipients(&self) -> impl Iterator<Item = SocketAddr> {
         let peers = self.detection.peers();
         let voters = self.view().into_iter().flat_map(|view| view.voter_config.voters.iter());
         // A voter that is a peer is listed once, at the address at which it was heard.
@@ -31,7 +32,8 @@ impl Node {
     /// Handles a notice that did not come in a datagram, such as that about this node's previous
     /// process. If that was a voter with a [store](crate::store), no takeover has to wait a grace
     /// period for it.
-    pub fn handle_exit(&mut self, now: Now, notice: &ExitNotice) {
+    #[cfg_attr(feature = "internals", visibility::make(pub))]
+    pub(crate) fn handle_exit(&mut self, now: Now, notice: &ExitNotice) {
         self.advance(now);
         if !self.is_stopped() {
             let (voting, env) = self.voting_and_surroundings();

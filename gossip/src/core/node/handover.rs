@@ -55,7 +55,8 @@ impl Node {
     ///
     /// **If you use the result, send nothing more from this node.** Finish the write that is under
     /// way, if any, and drop the node.
-    pub fn handover(&mut self, now: Now) -> Option<Handover> {
+    #[cfg_attr(feature = "internals", visibility::make(pub))]
+    pub(crate) fn handover(&mut self, now: Now) -> Option<Handover> {
         self.advance(now);
         Some(Handover {
             quorum: self.voting.handover()?,
@@ -74,7 +75,8 @@ impl Node {
     /// `now` must come from the same clocks as before. Returns `None` if `setup` has another
     /// [identity](Handover::identity), abandons the cluster, or has storage that the node [cannot
     /// continue from](Handover::continues_from). Then start a new incarnation.
-    pub fn take_over(now: Now, mut setup: Setup, handover: Handover) -> Option<Self> {
+    #[cfg_attr(feature = "internals", visibility::make(pub))]
+    pub(crate) fn take_over(now: Now, mut setup: Setup, handover: Handover) -> Option<Self> {
         if setup.identity != handover.identity
             || setup.config.abandoned == Some(handover.quorum.view.cluster_id)
             || !handover.continues_from(setup.durable.view.as_deref())

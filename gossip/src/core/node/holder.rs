@@ -5,7 +5,7 @@ use std::fmt;
 use super::Node as Core;
 use crate::core::consensus::quorum::LEASES_MAX;
 use crate::core::pool::Peer;
-use crate::core::types::time::Now;
+use crate::core::types::time::{Moment, Now};
 use crate::core::types::view::{ClusterId, Epoch, LeaseName};
 use crate::{Identity, NodeId};
 
@@ -106,6 +106,12 @@ impl fmt::Display for LeaseWait {
 
 /// Leases of any node.
 impl Core {
+    /// The fencing token of a lease that this node holds, and the moment from which it must not use
+    /// the lease unless that is renewed. Both are as of the last call that took a time.
+    pub fn held_lease(&self, lease: &LeaseName) -> Option<(Epoch, Moment)> {
+        Some((self.quorum().holds(lease)?, self.quorum().lease_until()))
+    }
+
     /// Who holds a lease. `None` if it is free, or if this node has no view.
     pub fn holder(&self, lease: &LeaseName) -> Option<Holder> {
         let view = self.quorum().view()?;

@@ -412,9 +412,8 @@ impl Node {
         self.cx.events.pop()
     }
 
-    /// The stored view. It borrows the whole node, so code that changes a component meanwhile asks
-    /// `voting` instead.
-    fn view(&self) -> Option<&View> {
+    /// The newest view that this node has stored.
+    pub fn view(&self) -> Option<&View> {
         self.voting.view()
     }
 

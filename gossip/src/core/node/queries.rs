@@ -279,7 +279,8 @@ impl Node {
 
     /// Makes a new node continue the counters of this process's previous incarnation.
     /// [`rejoin`](Self::rejoin) includes this.
-    pub fn inherit_counters(&mut self, earlier: Counters) {
+    #[cfg_attr(feature = "internals", visibility::make(pub))]
+    pub(crate) fn inherit_counters(&mut self, earlier: Counters) {
         self.cx.counters = earlier;
     }
 
@@ -314,7 +315,8 @@ impl Node {
 
     /// This node's estimate of the cluster time. The result stays usable for a while without
     /// another call.
-    pub fn clock(&self) -> Clock {
+    #[cfg_attr(feature = "internals", visibility::make(pub))]
+    pub(crate) fn clock(&self) -> Clock {
         self.clocks.clock(&self.cx, &self.detection, self.view())
     }
 
@@ -332,7 +334,8 @@ impl Node {
 
     /// Whether other nodes hear this one: it is in quorum or, if it needs no vouchers, its
     /// neighbours have acknowledged its heartbeats for some time.
-    pub fn is_well(&self) -> bool {
+    #[cfg_attr(feature = "internals", visibility::make(pub))]
+    pub(crate) fn is_well(&self) -> bool {
         match self.voting.quorum_status() {
             QuorumStatus::InQuorum => true,
             // In a full mesh the voters observe and vouch for every node, so only they count.
@@ -345,7 +348,8 @@ impl Node {
 
     /// Why this incarnation has ended and the node must rejoin, if so. `None` while leaving or
     /// stopped, when refusals are expected. [`poll_rejoin`](Self::poll_rejoin) says when to rejoin.
-    pub fn must_rejoin(&self) -> Option<Rejoin> {
+    #[cfg_attr(feature = "internals", visibility::make(pub))]
+    pub(crate) fn must_rejoin(&self) -> Option<Rejoin> {
         self.lifecycle.must_rejoin(&self.cx.identity, self.view(), self.voting.quorum_status())
     }
 
@@ -373,7 +377,8 @@ impl Node {
     }
 
     /// Read access to this node's quorum state.
-    pub fn quorum(&self) -> &Quorum {
+    #[cfg_attr(feature = "internals", visibility::make(pub))]
+    pub(crate) fn quorum(&self) -> &Quorum {
         self.voting.quorum()
     }
 }

@@ -30,14 +30,14 @@ impl Node {
     /// Call this after draining the output, and before [`poll_timeout`](Self::poll_timeout). Call
     /// it while the node is healthy too, because that determines the backoff.
     ///
-    /// It returns what [`must_rejoin`](Self::must_rejoin) does, but only once the wait is over.
+    /// A node that was declared dead, or refused for its incarnation, first waits as follows.
     /// Keep driving the node meanwhile: it probes the members, and may be a voter.
     ///
     /// - An evicted node waits until most voters have answered, which takes a round
     ///   trip. If they do not, it waits for 40 intervals, and then for as long as relays show that
     ///   the voters are running.
     /// - There is a backoff if several incarnations were evicted without ever being
-    ///   [healthy](Self::is_well).
+    ///   healthy.
     pub fn poll_rejoin(&mut self, now: Duration) -> Option<Rejoin> {
         let healthy = self.is_well();
         self.lifecycle.rejoin.note_health(now, healthy);

@@ -169,7 +169,8 @@ impl Node {
     /// Tells the node how many full datagrams its socket's receive buffer holds. It requests at
     /// most half as many pieces of state at a time. Without this call it assumes the default of
     /// Linux, about a hundred.
-    pub fn set_receive_capacity(&mut self, datagrams: usize) {
+    #[cfg_attr(feature = "internals", visibility::make(pub))]
+    pub(crate) fn set_receive_capacity(&mut self, datagrams: usize) {
         self.state.receive_capacity = Some(datagrams);
         if let Some(replicator) = &mut self.state.replicator {
             replicator.set_receive_capacity(datagrams);
@@ -179,7 +180,8 @@ impl Node {
     /// Takes all state from the previous incarnation of the same process, so that none is lost or
     /// sent again. Call it right after [`new`](Self::new). It does nothing but drop that state if
     /// `previous` has another name or boot id. [`rejoin`](Self::rejoin) includes this.
-    pub fn inherit_state(&mut self, previous: &mut Self) {
+    #[cfg_attr(feature = "internals", visibility::make(pub))]
+    pub(crate) fn inherit_state(&mut self, previous: &mut Self) {
         let had_peers = previous.has_or_has_lost_peers();
         self.state = std::mem::take(&mut previous.state);
         self.state.has_lost_peers_in_rejoin = had_peers;

@@ -33,7 +33,8 @@ impl Node {
     /// The version of this node's state that at least half of the neighbours that it trusts have
     /// confirmed, and at least one. The [only member](FlushOutcome::OnlyMember) of a cluster needs
     /// no confirmation. It changes only during a [flush](Self::flush_state).
-    pub fn flushed_state_version(&self) -> u64 {
+    #[cfg_attr(feature = "internals", visibility::make(pub))]
+    pub(crate) fn flushed_state_version(&self) -> u64 {
         let Flushed { version, outcome } = self.state.flushed;
         if outcome == FlushOutcome::PeersLost { 0 } else { version }
     }

@@ -17,8 +17,8 @@ use tokio::time::{Timeout, timeout};
 pub(crate) use self::lease_cell::LeaseCell;
 use super::clock::Clocks;
 use super::state_feed::StateFeed;
-use crate::core::Clock;
-use crate::core::quorum::{Moment, StorageState};
+use crate::core::clocks::Clock;
+use crate::core::consensus::quorum::{Moment, StorageState};
 use crate::core::types::quorum_status::QuorumStatus;
 use crate::core::types::time::Now;
 

@@ -24,8 +24,8 @@ use serde::{Deserialize, Serialize};
 
 use super::StateFile;
 use crate::NodeId;
-use crate::core::quorum::Durable;
-use crate::core::register::{Acceptor, Ballot};
+use crate::core::consensus::paxos::{Acceptor, Ballot};
+use crate::core::consensus::quorum::Durable;
 use crate::core::types::identity::StorageId;
 use crate::core::types::view::{Delta, InitialVoters, LeaseLength, Setting, View};
 use crate::driver::error::StorageError;

@@ -6,7 +6,9 @@ use std::fs;
 use super::directory::*;
 use super::*;
 use crate::Identity;
-use crate::core::quorum::{ClusterId, Delta, InitialVoters, LeaseLength, Setting, View, Voters};
+use crate::core::consensus::quorum::{
+    ClusterId, Delta, InitialVoters, LeaseLength, Setting, View, Voters,
+};
 use crate::core::register::{Acceptor, Ballot, Round};
 use crate::wire::{self, Minor};
 

@@ -4,8 +4,8 @@
 use std::net::SocketAddr;
 
 use super::{Counters, Member, Opinion, QuorumStatus, Report, Storage, View, rounded};
+use crate::core::consensus::quorum::StorageState;
 use crate::core::events::voter_health::VoterHealth;
-use crate::core::quorum::StorageState;
 use crate::core::types::quorum_status::LeaseState;
 use crate::core::types::view::{Epoch, LeaseName};
 use crate::core::voting::status::cluster_version::ClusterVersion;

@@ -9,15 +9,15 @@ use std::net::SocketAddr;
 use std::sync::Arc;
 
 use gossip::NodeId;
-use gossip::core::DATAGRAM_MAX;
-use gossip::wire::Reject;
+use gossip::metrics::Reject;
+use gossip::transport::{DATAGRAM_MAX, ProbeOutcome};
 use tokio::net::lookup_host;
 use tokio::task::JoinSet;
 
 use super::addresses::ADVERTISE_ADVICE;
 use super::finding::Finding;
 use super::input::AgentState;
-use super::probe::{Answer, Prober};
+use super::probe::Prober;
 use crate::args::value;
 
 const CHECK: &str = "seeds";
@@ -83,7 +83,7 @@ impl Checker {
         let mut failure = None;
         for &addr in found.iter().take(ADDRS_MAX) {
             match (self.prober.ask(addr, false).await, self.heard_at(addr)) {
-                (Ok(Answer::Member), _) => return Some(self.try_large(addr, seed).await),
+                (Ok(ProbeOutcome::Member), _) => return Some(self.try_large(addr, seed).await),
                 (_, Some(node)) => {
                     let message = format!(
                         "{seed} is {node}, which the agent hears. It does not answer this command's \
@@ -127,7 +127,9 @@ impl Checker {
     /// A failure, which is only a note if a member that the agent hears fails the probe too.
     async fn unless_probes_fail(&self, message: String) -> Finding {
         match self.heard.first() {
-            Some((node, addr)) if self.prober.ask(*addr, false).await != Ok(Answer::Member) => {
+            Some((node, addr))
+                if self.prober.ask(*addr, false).await != Ok(ProbeOutcome::Member) =>
+            {
                 let doubt = format!(
                     "This may be wrong, because this command does not reach {node} either, which \
                      the agent hears"
@@ -138,26 +140,26 @@ impl Checker {
         }
     }
 
-    fn explain(&self, seed: &str, answer: &Answer) -> String {
+    fn explain(&self, seed: &str, answer: &ProbeOutcome) -> String {
         match answer {
-            Answer::PortClosed => {
+            ProbeOutcome::PortClosed => {
                 format!("nobody listens at {seed}: start that member, or correct the address")
             }
-            Answer::Timeout if self.prober.has_keys() => format!(
+            ProbeOutcome::Timeout if self.prober.has_keys() => format!(
                 "{seed} does not answer: see whether it runs and UDP passes, and whether it has the \
                  same --keys and --cluster"
             ),
-            Answer::Timeout => format!(
+            ProbeOutcome::Timeout => format!(
                 "{seed} does not answer: see whether it runs without --keys, and whether UDP passes \
                  in both directions"
             ),
-            Answer::Other(Reject::Cluster) => {
+            ProbeOutcome::Rejected(Reject::Cluster) => {
                 format!("{seed} belongs to a cluster with another name")
             }
-            Answer::Other(Reject::Version | Reject::Newer) => {
+            ProbeOutcome::Rejected(Reject::Version | Reject::Newer) => {
                 format!("{seed} runs another version: upgrade the older one")
             }
-            Answer::Other(Reject::Flags | Reject::Key) => {
+            ProbeOutcome::Rejected(Reject::Flags | Reject::Key) => {
                 format!("{seed} has other --keys than this member")
             }
             _ => format!("something else than a member answers at {seed}: correct the address"),
@@ -167,7 +169,7 @@ impl Checker {
     async fn check_advertised(&self) -> Option<Finding> {
         let advertised = self.advertised;
         if advertised == self.prober.own
-            || self.prober.ask(advertised, false).await == Ok(Answer::Member)
+            || self.prober.ask(advertised, false).await == Ok(ProbeOutcome::Member)
         {
             return None;
         }
@@ -180,7 +182,7 @@ impl Checker {
 
     async fn try_large(&self, addr: SocketAddr, seed: &str) -> Finding {
         match self.prober.ask(addr, true).await {
-            Ok(Answer::Member) => Finding::good(
+            Ok(ProbeOutcome::Member) => Finding::good(
                 CHECK,
                 format!("{seed} answers, also to datagrams of {DATAGRAM_MAX} bytes"),
             ),
@@ -199,14 +201,12 @@ impl Checker {
 mod tests {
     use std::net::UdpSocket;
 
-    use gossip::Config;
-
     use super::super::finding::Severity;
     use super::*;
 
     fn checker(advertised: [u8; 4], heard: Vec<(NodeId, SocketAddr)>) -> Checker {
-        let config = Config::builder("test").build().expect("valid");
-        let prober = Prober { own: ([127, 0, 0, 1], 7001).into(), config, keys: None };
+        let prober =
+            Prober { own: ([127, 0, 0, 1], 7001).into(), cluster: "test".to_owned(), keys: None };
         Checker { prober, advertised: (advertised, 7001).into(), heard }
     }
 

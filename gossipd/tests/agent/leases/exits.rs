@@ -97,7 +97,7 @@ async fn a_wrapped_holder_that_is_killed_loses_its_lease_at_once_and_one_that_is
     is_granted(&voter).await;
     let dead = async || {
         let view = voter.view().await.expect("it runs")?;
-        view.tombstones.keys().any(|name| name.as_str() == "holder").then_some(())
+        view.departed().any(|name| name.as_str() == "holder").then_some(())
     };
     soon("the eviction", dead).await;
 }

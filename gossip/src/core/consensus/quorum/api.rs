@@ -39,7 +39,6 @@ impl<R: Register> Quorum<R> {
     }
 
     /// Puts a message into an envelope with this node's cluster id and storage id.
-    #[doc(hidden)]
     pub fn envelope(&self, message: Message) -> Envelope {
         let cluster_id = self.view().map_or(ClusterId(0), |view| view.cluster_id);
         Envelope { cluster_id, from: self.cx.identity.storage, message }
@@ -47,20 +46,17 @@ impl<R: Register> Quorum<R> {
 
     /// Sets whether this node delays the bootstrap until its seeds answer, since they may know of
     /// an existing cluster.
-    #[doc(hidden)]
     pub fn set_awaiting_seeds(&mut self, waits: bool) {
         self.bootstrap.set_waiting(waits);
     }
 
     /// Records the epoch that any other node reports. If there is one, a cluster exists and this
     /// node bootstraps none.
-    #[doc(hidden)]
     pub fn note_cluster_epoch(&mut self, epoch: Option<Epoch>) {
         self.bootstrap.note_epoch(epoch);
     }
 
     /// Handles the epoch that a neighbour has stored, and fetches the views that this node lacks.
-    #[doc(hidden)]
     pub fn handle_epoch(&mut self, from: Recipient, epoch: Option<Epoch>) {
         self.bootstrap.note_epoch(epoch);
         if let Some(epoch) = epoch
@@ -88,7 +84,6 @@ impl<R: Register> Quorum<R> {
     }
 
     /// The newest decision, for nodes that have the view before it.
-    #[doc(hidden)]
     pub fn newest_decision(&self) -> Option<Message> {
         self.catchup.newest_decision()
     }
@@ -98,7 +93,6 @@ impl<R: Register> Quorum<R> {
 impl<R: Register> Quorum<R> {
     /// Handles the reply to this voter's direct probe. Any incarnation of the subject may have sent
     /// it.
-    #[doc(hidden)]
     pub fn handle_probe_reply(
         &mut self,
         now: Now,
@@ -112,13 +106,11 @@ impl<R: Register> Quorum<R> {
 
     /// Records that a probe could not be sent, because this node does not know the subject's
     /// address.
-    #[doc(hidden)]
     pub fn handle_address_unknown(&mut self, question: u32) {
         self.eviction.on_address_unknown(question);
     }
 
     /// Records a local pause of `length`, which does not count as silence of other nodes (S8).
-    #[doc(hidden)]
     pub fn handle_local_pause(&mut self, length: Duration) {
         self.eviction.on_local_pause(length);
     }
@@ -140,7 +132,6 @@ impl<R: Register> Quorum<R> {
     /// Vouches for the sender of a heartbeat that was received at `receipt`. Returns the epoch of
     /// the voter configuration and the length to put into the voucher, or `None` if this node does
     /// not vouch for the sender.
-    #[doc(hidden)]
     pub fn vouch(&mut self, whom: &Identity, receipt: Moment) -> Option<(Epoch, LeaseLength)> {
         if self.is_confirmed(receipt) { self.vouchers.give(&self.cx, whom, receipt) } else { None }
     }
@@ -149,7 +140,6 @@ impl<R: Register> Quorum<R> {
     ///
     /// The caller has checked that the voucher is bound to this cluster, this incarnation and that
     /// voter.
-    #[doc(hidden)]
     pub fn handle_voucher(
         &mut self,
         voter: StorageId,
@@ -162,7 +152,6 @@ impl<R: Register> Quorum<R> {
     }
 
     /// Gives this voter its own voucher, which is recorded and counted like any other.
-    #[doc(hidden)]
     pub fn vouch_for_self(&mut self, sent: Moment) {
         if self.is_confirmed(sent)
             && let Some((voter_config, length)) =
@@ -174,7 +163,6 @@ impl<R: Register> Quorum<R> {
 
     /// Sets whether this node always exchanges heartbeats with the voters, rather than only while
     /// it needs a lease.
-    #[doc(hidden)]
     pub fn set_renewing(&mut self, renews: bool) {
         self.vouchers.set_renewing(renews);
     }
@@ -185,7 +173,6 @@ impl<R: Register> Quorum<R> {
     }
 
     /// Whether the voters are expected to vouch for this node.
-    #[doc(hidden)]
     pub fn relies_on_vouchers(&self) -> bool {
         self.vouchers.are_expected(&self.leases)
     }
@@ -213,7 +200,6 @@ impl<R: Register> Quorum<R> {
 
     /// Records that a member has refused this incarnation as ended. If it was never in quorum, it
     /// merely started too low.
-    #[doc(hidden)]
     pub fn handle_own_refusal(&mut self) {
         self.vouchers.on_refused(&mut self.cx, &mut self.leases);
     }
@@ -225,7 +211,6 @@ impl<R: Register> Quorum<R> {
     /// other nodes cannot tell. The incarnation itself knows if it has stored the view that raised
     /// the low-water mark, or a later one. It is also safe if this node has all deltas since
     /// `shown`, and none of them ends it.
-    #[doc(hidden)]
     pub fn has_seen_low_water_mark(&self, whom: &Identity, shown: Option<Epoch>) -> bool {
         let Some(view) = self.view() else { return true };
         if view.low_water_mark < Some(whom.incarnation) {
@@ -237,7 +222,6 @@ impl<R: Register> Quorum<R> {
 
     /// Whether this incarnation has seen the low-water mark rise to `low_water_mark` without
     /// getting a tombstone itself (S4).
-    #[doc(hidden)]
     pub fn outlives_low_water_mark(&self, low_water_mark: Incarnation) -> bool {
         self.vouchers.lifecycle().outlives_low_water_mark(&self.cx, low_water_mark)
     }
@@ -249,7 +233,6 @@ impl<R: Register> Quorum<R> {
     /// it does so for a limited time, provided that it is in quorum or was once above a low-water
     /// mark: the refusing member may be a few views ahead and know few nodes. Waiting is safe. In
     /// quorum, this incarnation cannot be dead (S4); otherwise it may not use a lease anyway.
-    #[doc(hidden)]
     pub fn ignores_low_water_refusal(&mut self, low_water_mark: Incarnation) -> bool {
         let unseen = self.view().is_some_and(|view| view.low_water_mark < Some(low_water_mark));
         let waits =
@@ -268,7 +251,6 @@ impl<R: Register> Quorum<R> {
     ///
     /// If the lease is being released, the node requests it again afterwards. Returns false if the
     /// node already holds or requests the lease, or if it has too many leases.
-    #[doc(hidden)]
     pub fn acquire(&mut self, lease: &LeaseName) -> bool {
         self.leases.acquire(&mut self.cx, self.vouchers.quorum_status(), lease)
     }
@@ -276,7 +258,6 @@ impl<R: Register> Quorum<R> {
     /// Releases a lease, or stops requesting it. Returns false if there was nothing to release.
     ///
     /// The handle is invalid before any message is sent.
-    #[doc(hidden)]
     pub fn release(&mut self, lease: &LeaseName) -> bool {
         self.leases.release(&mut self.cx, self.vouchers.quorum_status(), lease)
     }
@@ -284,7 +265,6 @@ impl<R: Register> Quorum<R> {
     /// Releases all leases and, if `on_record`, asks the voters to record that this node has left.
     ///
     /// All handles are invalid before any message is sent.
-    #[doc(hidden)]
     pub fn leave(&mut self, on_record: bool) {
         self.leases.cancel_all(&mut self.cx, self.vouchers.quorum_status());
         if on_record {
@@ -293,7 +273,6 @@ impl<R: Register> Quorum<R> {
     }
 
     /// Asks for these nodes to become the voters.
-    #[doc(hidden)]
     pub fn change_voters(&mut self, voters: Names) {
         // The epoch is a placeholder. The request is bound to the current configuration each time
         // that it is sent.
@@ -319,7 +298,6 @@ impl<R: Register> Quorum<R> {
     ///
     /// [`ConfigError`] if this node's own settings do not allow that length. No request is sent
     /// then.
-    #[doc(hidden)]
     pub fn set_lease_length(&mut self, length: Duration) -> Result<(), ConfigError> {
         self.cx.settings.check_lease_length(length)?;
         self.leases.set_length(
@@ -332,7 +310,6 @@ impl<R: Register> Quorum<R> {
 
     /// Asks for this cluster version ([`View::cluster_version`]). A voter proposes it only if it
     /// hears all voters, and all support it.
-    #[doc(hidden)]
     pub fn raise_cluster_version(&mut self, version: Minor) {
         if let Some(view) = self.view() {
             let length = view.lease_length;
@@ -342,7 +319,6 @@ impl<R: Register> Quorum<R> {
 
     /// Asks the voters to abort a joint configuration before it times out. No node asks for this on
     /// its own initiative.
-    #[doc(hidden)]
     pub fn abort_reconfig(&mut self) {
         self.submit(RequestKind::AbortJoint { since: Epoch::FIRST });
     }

@@ -13,19 +13,24 @@ use crate::core::types::identity::Incarnation;
 use crate::core::types::view::{Epoch, InitialVoters, LeaseLength, View};
 
 /// Everything that a node must remember across restarts, besides its identity.
+///
+/// A driver stores it with serde. Apart from the view, its content is internal.
 #[derive(Debug, Clone, PartialEq, Eq, Hash, Default, Serialize, Deserialize)]
 pub struct Durable {
     /// The initial voters that this storage id has agreed to. A storage id agrees to at most one
     /// list, ever.
     #[serde(rename = "founders")]
+    #[doc(hidden)]
     pub initial_voters: Option<InitialVoters>,
     /// The newest view. There is none before all initial voters have agreed.
     pub view: Option<Arc<View>>,
     /// What this voter has promised and accepted about the next view.
     #[serde(rename = "ballots")]
+    #[doc(hidden)]
     pub acceptor: Acceptor,
     /// The longest lease length in any view that this node has ever stored (V3).
     #[serde(rename = "vouch_for_max")]
+    #[doc(hidden)]
     pub lease_length_max: Option<LeaseLength>,
 }
 
@@ -55,7 +60,7 @@ pub enum StorageState {
     /// Everything that was to be written has been written, or is being written.
     Good,
     /// A write has failed, or the storage was rolled back
-    /// ([`Refusal::Rewound`](crate::member::Refusal::Rewound)). The first lasts until a write
+    /// ([`Refusal::RolledBack`](crate::member::Refusal::RolledBack)). The first lasts until a write
     /// succeeds, and the second for the rest of the incarnation.
     Failed,
 }

@@ -7,7 +7,6 @@ use super::machine::Quorum;
 use super::register::Register;
 
 /// The sizes of a node's in-memory collections about views and verdicts. All of them are bounded.
-#[doc(hidden)]
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct Load {
     /// Outputs that wait for a write.
@@ -28,7 +27,6 @@ pub struct Load {
 
 impl<R: Register> Quorum<R> {
     /// The current sizes of the collections.
-    #[doc(hidden)]
     pub fn load(&self) -> Load {
         let (cases, inquiries) = self.eviction.sizes();
         let (steps, snapshots) = self.catchup.sizes();
@@ -52,7 +50,6 @@ impl<R: Register + Hash> Quorum<R> {
     /// since nothing depends on a clock's origin. Expired entries are left out, since they stay
     /// expired. Retry timers are left out too, so the caller must set all intervals to zero, or
     /// call `handle_timeout` at arbitrary times.
-    #[doc(hidden)]
     pub fn gist(&self, into: &mut impl Hasher) {
         let cx = &self.cx;
         (&cx.identity, cx.hash, cx.newest_hash, &self.register, &self.deferred).hash(into);
@@ -68,20 +65,17 @@ impl<R: Register + Hash> Quorum<R> {
     }
 
     /// The engine that decides views.
-    #[doc(hidden)]
     pub fn register(&self) -> &R {
         &self.register
     }
 
     /// The persisted state.
-    #[doc(hidden)]
     pub fn stored(&self) -> &Durable {
         self.cx.hard_state.stored()
     }
 
     /// The state that is being written. After a crash, the storage holds either this state or the
     /// previous one.
-    #[doc(hidden)]
     pub fn writing(&self) -> Option<&Durable> {
         self.cx.hard_state.writing()
     }

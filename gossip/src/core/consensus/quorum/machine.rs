@@ -35,8 +35,7 @@ const EVALUATIONS_MAX: u32 = 32;
 
 /// One node's part in the quorum: its view, its quorum status and its leases.
 ///
-/// A driver reads it through [`Node::quorum`](crate::core::Node::quorum). The answers are as of the
-/// last call to the node that took a time.
+/// The answers of its queries are as of the last call that took a time.
 #[derive(Debug, Clone)]
 pub struct Quorum<R = Paxos> {
     pub(super) cx: Context,
@@ -72,7 +71,6 @@ pub struct Start<R> {
 }
 
 // The inputs and outputs, for a simulator that drives a `Quorum` without a `Node`.
-#[doc(hidden)]
 impl<R: Register> Quorum<R> {
     /// Starts at `now`. A node whose storage id is all zero has no storage, and never votes.
     pub fn new(now: Now, start: Start<R>) -> Self {

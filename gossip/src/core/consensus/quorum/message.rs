@@ -58,7 +58,7 @@ pub enum Message {
         /// The subject.
         subject: Subject,
     },
-    /// The reply to `Ask`, with the opinion at the time of sending.
+    /// The reply to `Query`, with the opinion at the time of sending.
     Answer {
         /// The number of the query.
         question: u32,

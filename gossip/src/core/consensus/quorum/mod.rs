@@ -1,20 +1,5 @@
 //! What a node knows of the voters' decisions: its view, its quorum status and its leases.
 //!
-//! You need this module only if you write your own driver for the state machine. A driver uses
-//! three of its types:
-//!
-//! - [`Quorum`] is for queries, and you get it from [`Node::quorum`](crate::core::Node::quorum).
-//!   [`Quorum::holds`] returns the fencing token of a lease, and [`Quorum::lease_until`] returns
-//!   the [`Moment`] from which the lease must not be used.
-//! - [`Wanted`] says whether the node is requesting, holding or releasing a lease.
-//! - [`Durable`] is the state that the driver writes to stable storage, and reads back at the next
-//!   start.
-//!
-//! All input and all commands go through the [`Node`](crate::core::Node). The view and its parts
-//! are documented in [`voters`](crate::voters).
-//!
-//! # Implementation
-//!
 //! The state machine takes messages, the time and the node's local observations as inputs. Its
 //! outputs are messages, adopted views and events. They all pass through one queue, where they wait
 //! until the state that they depend on is on stable storage. The state machine does no I/O, keeps
@@ -73,9 +58,11 @@ pub(crate) use vouchers::MissingVoucher;
 
 pub use crate::core::types::time::Moment;
 
-// What a simulator or a model checker needs to drive a `Quorum` alone. The types that applications
-// use are documented in the modules `lease` and `voters`.
-#[doc(hidden)]
+// What a simulator or a model checker needs to drive a `Quorum` alone.
+#[cfg_attr(
+    not(feature = "internals"),
+    allow(unused_imports, reason = "some are only exported")
+)]
 pub use {
     crate::core::types::quorum_status::{Denial, LeaseState, QuorumStatus},
     crate::core::types::view::{

@@ -183,7 +183,7 @@ fn owned(owner: Identity) -> std::sync::Arc<View> {
     view_with(None).after(&Delta::Acquire { lease, owner, request: 1 }).expect("free")
 }
 
-/// A view with a tombstone for incarnation `gone` of this node, if given.
+/// A view with a tombstone for incarnation `tombstones` of this node, if given.
 fn view_with(gone: Option<u64>) -> View {
     let mut voters = Voters::default();
     for number in 1..=3 {

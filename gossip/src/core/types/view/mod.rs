@@ -12,6 +12,7 @@ mod fencing_tokens;
 mod in_touch;
 mod initial_voters;
 mod lease_length;
+mod queries;
 mod setting;
 mod state;
 mod stored;

@@ -21,7 +21,7 @@ use crate::hash;
 /// they must stay below half of [`TOMBSTONES_MAX`] (M3).
 pub const SUSPENDED_MAX: usize = 64;
 /// The maximum number of tombstones in a view. Beyond it, an old one is dropped and the low-water
-/// mark ([`View::low_water_mark`]) rises.
+/// mark rises.
 ///
 /// With fewer, members that were away briefly would miss tombstones. With more, every view costs
 /// more to copy, hash and write.
@@ -72,29 +72,39 @@ pub struct Grant {
     pub token: Epoch,
 }
 
-/// One decided state of the cluster: voters, tombstones, suspensions and leases.
-#[derive(Debug, Clone, PartialEq, Eq, Hash)]
-pub struct View {
-    /// The number of the view.
-    pub epoch: Epoch,
-    /// The cluster id.
-    pub cluster_id: ClusterId,
-    /// The voter configuration, which decides the next view.
-    pub voter_config: VoterConfig,
-    /// The lease length for new vouchers.
-    pub lease_length: LeaseLength,
-    /// The minor version of the wire format that the voters have agreed to rely on.
-    pub cluster_version: Minor,
-    /// The tombstones of nodes that were evicted or have left.
-    pub tombstones: Table<NodeId, Tombstone, TOMBSTONES_MAX>,
-    /// The low-water mark: at least the highest incarnation dropped from `gone`. An unknown node
-    /// must join above it.
-    pub low_water_mark: Option<Incarnation>,
-    /// The suspended nodes, for which voters do not vouch.
-    pub suspended: Table<NodeId, Suspension, SUSPENDED_MAX>,
-    /// The holder of each lease.
-    pub leases: Table<LeaseName, Grant, LEASES_MAX>,
+/// Declares [`View`] with this visibility of its fields.
+macro_rules! declare_view {
+    ($fields:vis) => {
+        /// One decided state of the cluster: who votes, which nodes are suspended or gone, and who
+        /// holds each lease.
+        #[derive(Debug, Clone, PartialEq, Eq, Hash)]
+        pub struct View {
+            /// The number of the view.
+            $fields epoch: Epoch,
+            /// The cluster id.
+            $fields cluster_id: ClusterId,
+            /// The voter configuration, which decides the next view.
+            $fields voter_config: VoterConfig,
+            /// The lease length for new vouchers.
+            $fields lease_length: LeaseLength,
+            /// The minor version of the wire format that the voters have agreed to rely on.
+            $fields cluster_version: Minor,
+            /// The tombstones of nodes that were evicted or have left.
+            $fields tombstones: Table<NodeId, Tombstone, TOMBSTONES_MAX>,
+            /// The low-water mark: at least the highest incarnation dropped from `tombstones`. An
+            /// unknown node must join above it.
+            $fields low_water_mark: Option<Incarnation>,
+            /// The suspended nodes, for which voters do not vouch.
+            $fields suspended: Table<NodeId, Suspension, SUSPENDED_MAX>,
+            /// The holder of each lease.
+            $fields leases: Table<LeaseName, Grant, LEASES_MAX>,
+        }
+    };
 }
+#[cfg(feature = "internals")]
+declare_view!(pub);
+#[cfg(not(feature = "internals"))]
+declare_view!(pub(crate));
 
 /// Why a delta is invalid for a view.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -119,7 +129,8 @@ pub enum Inapplicable {
 
 impl View {
     /// Creates the first view of a cluster.
-    pub fn first(id: ClusterId, voters: Voters, lease_length: LeaseLength) -> Self {
+    #[cfg_attr(feature = "internals", visibility::make(pub))]
+    pub(crate) fn first(id: ClusterId, voters: Voters, lease_length: LeaseLength) -> Self {
         Self {
             epoch: Epoch::FIRST,
             cluster_id: id,
@@ -139,27 +150,24 @@ impl View {
         before.is_none_or(|before| before.cluster_id != self.cluster_id || decided > before.epoch)
     }
 
-    /// The cluster version: the minor version of the wire format that the voters have agreed to
-    /// rely on. A node that supports only a lower one cannot follow this view. It never decreases.
-    pub fn cluster_version(&self) -> Minor {
-        self.cluster_version
-    }
-
     /// Whether a tombstone covers this incarnation of a node. A tombstone also covers all earlier
     /// incarnations.
-    pub fn has_tombstone(&self, id: &NodeId, incarnation: Incarnation) -> bool {
+    #[cfg_attr(feature = "internals", visibility::make(pub))]
+    pub(crate) fn has_tombstone(&self, id: &NodeId, incarnation: Incarnation) -> bool {
         self.tombstones.get(id).is_some_and(|gone| incarnation <= gone.incarnation)
     }
 
     /// The suspension that covers this incarnation of a node, if any.
-    pub fn suspension(&self, id: &NodeId, incarnation: Incarnation) -> Option<Suspension> {
+    #[cfg_attr(feature = "internals", visibility::make(pub))]
+    pub(crate) fn suspension(&self, id: &NodeId, incarnation: Incarnation) -> Option<Suspension> {
         let suspension = *self.suspended.get(id)?;
         (incarnation <= suspension.incarnation).then_some(suspension)
     }
 
     /// Whether this incarnation is neither suspended nor covered by a tombstone. Only then may it
     /// be granted a lease, or get vouchers from a voter that has stored this view.
-    pub fn is_good(&self, id: &NodeId, incarnation: Incarnation) -> bool {
+    #[cfg_attr(feature = "internals", visibility::make(pub))]
+    pub(crate) fn is_good(&self, id: &NodeId, incarnation: Incarnation) -> bool {
         !self.has_tombstone(id, incarnation) && self.suspension(id, incarnation).is_none()
     }
 
@@ -168,7 +176,8 @@ impl View {
     ///
     /// A name belongs to one process at a time, so such an owner shows that `node` started without
     /// knowing its last incarnation (I2).
-    pub fn outranks(&self, node: &Identity) -> Option<&Identity> {
+    #[cfg_attr(feature = "internals", visibility::make(pub))]
+    pub(crate) fn outranks(&self, node: &Identity) -> Option<&Identity> {
         let owners =
             self.leases.iter().map(|(_, grant)| &grant.owner).filter(|owner| owner.id == node.id);
         let highest = owners.max_by_key(|owner| owner.incarnation)?;
@@ -176,7 +185,8 @@ impl View {
     }
 
     /// The hash of the whole view. A delta is sent with the hash of the view to which it applies.
-    pub fn hash(&self) -> u64 {
+    #[cfg_attr(feature = "internals", visibility::make(pub))]
+    pub(crate) fn hash(&self) -> u64 {
         hash::bytes(&crate::codec::pack(self))
     }
 
@@ -185,8 +195,8 @@ impl View {
     /// # Errors
     ///
     /// [`Inapplicable`] if the delta is invalid for this view.
-    #[doc(hidden)]
-    pub fn after(&self, delta: &Delta) -> Result<Arc<Self>, Inapplicable> {
+    #[cfg_attr(feature = "internals", visibility::make(pub))]
+    pub(crate) fn after(&self, delta: &Delta) -> Result<Arc<Self>, Inapplicable> {
         // The steps below work on the new view, so the epoch that they record is the new one. An
         // error discards their changes.
         let mut next = Self { epoch: self.epoch.next(), ..self.clone() };

@@ -11,7 +11,7 @@ use serde_json::{Value, json};
 use super::{Line, Opinion, Report, Verdict};
 use crate::Event;
 use crate::core::clocks::ClockOffset;
-use crate::core::quorum::StorageState;
+use crate::core::consensus::quorum::StorageState;
 use crate::core::types::quorum_status::QuorumStatus;
 use crate::core::types::view::Epoch;
 use samples::{addr, id, instance};

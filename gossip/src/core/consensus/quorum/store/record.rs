@@ -101,6 +101,14 @@ pub enum RecordError {
     Corrupt,
 }
 
+impl View {
+    /// The view in a record of a [store](crate::store). `None` if the record has no view yet, or if
+    /// this release cannot read it.
+    pub fn from_record(record: &[u8]) -> Option<Arc<Self>> {
+        Record::decode(record).ok()?.view
+    }
+}
+
 impl Record {
     /// The bytes of this record: a prefix, the format, the fields in the encoding of the wire
     /// format, and a CRC-32C.

@@ -9,7 +9,6 @@ use crate::core::types::time::Moment;
 use crate::core::types::view::{Subject, View};
 
 /// Until when this voter has vouched for each incarnation, under any view.
-#[doc(hidden)]
 #[derive(Debug, Clone, PartialEq, Eq, Hash)]
 pub struct Vouching {
     /// By name, incarnation and boot id. An entry is forgotten once its time has passed.

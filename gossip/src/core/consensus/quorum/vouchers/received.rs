@@ -9,7 +9,6 @@ use crate::core::types::time::Moment;
 use crate::core::types::view::{Epoch, VOTERS_MAX, View, VoterConfig, Voters};
 
 /// The vouchers that this incarnation has received.
-#[doc(hidden)]
 #[derive(Debug, Clone, PartialEq, Eq, Hash, Default)]
 pub struct Vouched {
     /// The expiry of each voucher, counted from when this node sent the heartbeat, by voter and
