@@ -27,7 +27,7 @@ jobs:
     steps:
     - uses: actions/checkout@v5
       with:
-        # Compatibility tests build earlier releases from the history.
+        # Compatibility tests build the latest release from the history.
         fetch-depth: 0
         persist-credentials: false
     - run: rustup toolchain install "$RUSTUP_TOOLCHAIN" --profile minimal --component clippy,rustfmt
