@@ -23,7 +23,7 @@ pub enum IdError {
         "a cluster id is 16 hexadecimal digits, as `cluster_id` returns it (`genesis` in a view), \
          not \"{text}\""
     )]
-    ClusterIdItem {
+    ClusterId {
         /// The text that was given.
         text: String,
     },

@@ -357,7 +357,7 @@ fn numbers_out_of_range_are_refused() {
     );
     let owner = ("n1", [1_u8; 16], 1_u64, [1_u8; 16]);
     let set_lease_length =
-        |ms: u32| said_raw(&(kind("request_setvouch"), owner, 3_u64, (4_u32, ms))).map(|_| ());
+        |ms: u32| said_raw(&(kind("request_set"), owner, 3_u64, (4_u32, ms))).map(|_| ());
     assert_eq!((set_lease_length(50), set_lease_length(600_000)), (Ok(()), Ok(())));
     for ms in [0, 49, 600_001, u32::MAX] {
         assert_eq!(set_lease_length(ms), Err(Reject::Range), "{ms} ms");
@@ -366,16 +366,16 @@ fn numbers_out_of_range_are_refused() {
     assert_eq!(said_raw(&200_u32), Err(Reject::Range));
     assert_eq!(said_raw(&(kind("register_prepare"), 0_u64, 0_u64, 200_u32)), Err(Reject::Range));
     assert_eq!(said_raw(&(kind("decided"), 0_u64, 0_u64, 200_u32)), Err(Reject::Range));
-    assert_eq!(said_raw(&(kind("request_unseal"), owner, 3_u64, 200_u32)), Err(Reject::Range));
+    assert_eq!(said_raw(&(kind("request_abortjoint"), owner, 3_u64, 200_u32)), Err(Reject::Range));
     assert_eq!(said_raw(&(kind("denied_full"), 3_u64, 200_u32)), Err(Reject::Range));
-    assert_eq!(said_raw(&(kind("testimony"), 7_u32, 200_u32)), Err(Reject::Range));
+    assert_eq!(said_raw(&(kind("observerreply"), 7_u32, 200_u32)), Err(Reject::Range));
 }
 
 #[test]
 fn tables_out_of_order_or_too_long_are_refused() {
     let names = |names: &[&str]| {
         let names: Vec<(&str, ())> = names.iter().map(|name| (*name, ())).collect();
-        said_raw(&(kind("misfounded"), names)).map(|_| ())
+        said_raw(&(kind("bootstrapconflict"), names)).map(|_| ())
     };
     let ten = ["0", "1", "2", "3", "4", "5", "6", "7", "8", "9"];
     assert_eq!((names(&[]), names(&["a", "b"]), names(&ten[..9])), (Ok(()), Ok(()), Ok(())));
@@ -383,7 +383,7 @@ fn tables_out_of_order_or_too_long_are_refused() {
         assert_eq!(names(bad), Err(Reject::Range), "{bad:?}");
     }
     let initial_voters = |voters: &[([u8; 16], &str)]| {
-        said_raw(&(kind("founding"), (voters.to_vec(), 1000_u32), true)).map(|_| ())
+        said_raw(&(kind("bootstrap"), (voters.to_vec(), 1000_u32), true)).map(|_| ())
     };
     let (one, two) = (([1; 16], "x"), ([2; 16], "x"));
     assert_eq!(initial_voters(&[one, two]), Ok(()));
@@ -404,7 +404,7 @@ fn tables_out_of_order_or_too_long_are_refused() {
     }
     // Counts that are larger than what follows.
     for count in [1_u64, 9, 10, 1 << 16, u64::MAX] {
-        assert!(said_raw(&(kind("misfounded"), count)).is_err(), "{count}");
+        assert!(said_raw(&(kind("bootstrapconflict"), count)).is_err(), "{count}");
     }
 }
 

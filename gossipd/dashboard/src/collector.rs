@@ -32,7 +32,7 @@ const LISTED_MAX: usize = 256;
 /// let mut collector = Collector::new("demo", node.id().clone());
 /// let event = r#"{"event":"joined","node":"n2","incarnation":1,"addr":"10.0.0.2:7001"}"#;
 /// collector.hear(Duration::from_secs(1), &serde_json::from_str::<Report>(event)?);
-/// collector.ask(Duration::from_secs(2), &node).await?;
+/// collector.poll(Duration::from_secs(2), &node).await?;
 /// let overview = serde_json::to_string(&collector.picture(Duration::from_secs(2)))?;
 /// # assert!(overview.contains("joins, incarnation 1"), "{overview}");
 /// # Ok(())

@@ -381,7 +381,7 @@ fn values_have_the_same_json_form() {
     same::<BootId>(&all, "BootId");
     same::<Vec<Denial>>(&all, "Denials");
     same::<Epoch>(&all, "Epoch");
-    same::<ClusterId>(&all, "ClusterId");
+    same::<ClusterId>(&all, "GenesisId");
     same::<Identity>(&all, "Identity");
     same::<Incarnation>(&all, "Incarnation");
     same::<Metadata>(&all, "Metadata");

@@ -137,19 +137,19 @@ impl Node {
     /// Delivers the broadcasts that a heartbeat carries.
     fn on_broadcasts(&mut self, items: &[Item]) {
         for item in items {
-            let Item::Extension(Extension::Broadcast(hint)) = item else { continue };
+            let Item::Extension(Extension::Broadcast(broadcast)) = item else { continue };
             let members = &self.membership.members;
-            let Some(from) = members.by_instance(hint.instance_id()) else { continue };
+            let Some(from) = members.by_instance(broadcast.instance_id()) else { continue };
             // This node's own messages come back from its peers.
             if from == self.cx.key {
                 continue;
             }
-            let is_new = self.broadcasts.on_message(self.cx.now.boot, from, hint, members);
+            let is_new = self.broadcasts.on_message(self.cx.now.boot, from, broadcast, members);
             if is_new && let Some(sender) = self.membership.identity(from) {
                 self.cx.events.push(Event::Told {
                     from: sender.id.clone(),
-                    topic: hint.topic().into(),
-                    body: hint.body().into(),
+                    topic: broadcast.topic().into(),
+                    body: broadcast.body().into(),
                 });
             }
         }

@@ -52,7 +52,8 @@ impl NodeId {
     }
 
     /// The hash of the name.
-    pub fn key(&self) -> Key {
+    #[cfg_attr(feature = "internals", visibility::make(pub))]
+    pub(crate) fn key(&self) -> Key {
         Key(hash::bytes(self.0.as_bytes()))
     }
 }
@@ -213,7 +214,8 @@ pub struct Identity {
 
 impl Identity {
     /// The hash that represents this identity in datagrams.
-    pub fn instance_id(&self) -> InstanceId {
+    #[cfg_attr(feature = "internals", visibility::make(pub))]
+    pub(crate) fn instance_id(&self) -> InstanceId {
         let storage = u128::from_le_bytes(self.storage.0);
         let boot = u128::from_le_bytes(self.boot.0);
         // Every release must derive the same id, so these words and their order never change.

@@ -13,7 +13,7 @@ use crate::{Event, NodeId};
 /// ```
 /// # use gossip::lease::Epoch;
 /// # use gossip::{Event, Incarnation, NodeId, Verdict};
-/// # let (id, incarnation, epoch) = (NodeId::new("n2")?, Incarnation::FIRST, Epoch::GENESIS);
+/// # let (id, incarnation, epoch) = (NodeId::new("n2")?, Incarnation::FIRST, Epoch::FIRST);
 /// let event = Event::Verdict { id, incarnation, verdict: Verdict::Dead { epoch } };
 /// assert_eq!(event.to_string(), "n2, incarnation 1: dead (view 0)");
 /// # Ok::<(), gossip::error::IdError>(())

@@ -62,7 +62,7 @@ struct Reader {
     late_at: Nanos,
     /// When it was last overloaded or late, and may have had no room for probes.
     busy_at: Option<Nanos>,
-    targets: BTreeMap<usize, ClusterIdItem>,
+    targets: BTreeMap<usize, History>,
 }
 
 #[derive(Debug, Clone, Copy, Default)]
@@ -75,7 +75,7 @@ struct Moment {
 
 /// What a process has read for one host. Times are on its clock `awake`.
 #[derive(Debug, Clone, Copy, Default)]
-struct ClusterIdItem {
+struct History {
     /// The instance that it has last listed.
     instance: Option<InstanceId>,
     /// The last level, if that was at the threshold.
@@ -217,8 +217,8 @@ struct Reading<'a> {
 }
 
 impl Reading<'_> {
-    fn history(&self, before: ClusterIdItem, instance: Option<InstanceId>) -> ClusterIdItem {
-        let before = if before.instance == instance { before } else { ClusterIdItem::default() };
+    fn history(&self, before: History, instance: Option<InstanceId>) -> History {
+        let before = if before.instance == instance { before } else { History::default() };
         let (now, interval) = (self.reader.now.awake, self.world.interval());
         let high = self.level.filter(|level| level.value >= THRESHOLD);
         let low = self.level.and(if high.is_none() { Some(self.reader.now) } else { before.low });
@@ -230,15 +230,8 @@ impl Reading<'_> {
         } else {
             before.fell_at
         };
-        let mut history = ClusterIdItem {
-            instance,
-            high,
-            low,
-            replied_at,
-            relayed_at,
-            fell_at,
-            ..ClusterIdItem::default()
-        };
+        let mut history =
+            History { instance, high, low, replied_at, relayed_at, fell_at, ..History::default() };
         let Some(member) = self.member else { return history };
         history.is_listed = true;
         history.is_trusted = member.opinion == Some(Opinion::Trust);
@@ -264,10 +257,10 @@ impl Reading<'_> {
         };
         let across_partition = relayed_at.filter(|_| member.opinion == Some(Opinion::Suspect));
         let rare_answer = across_partition.max(replied_at.filter(|_| self.is_suspended()));
-        ClusterIdItem { due: Some(due).max(rare_answer.map(|at| at + rare)), ..history }
+        History { due: Some(due).max(rare_answer.map(|at| at + rare)), ..history }
     }
 
-    fn check(&self, before: ClusterIdItem, history: ClusterIdItem) -> Result<(), &'static str> {
+    fn check(&self, before: History, history: History) -> Result<(), &'static str> {
         let (now, interval) = (self.reader.now, self.world.interval());
         let Some(level) = self.level else {
             let id = &self.world.hosts[self.target].id;
@@ -313,7 +306,7 @@ impl Reading<'_> {
         )
     }
 
-    fn falls(&self, before: ClusterIdItem) -> bool {
+    fn falls(&self, before: History) -> bool {
         before.high.zip(self.level).is_some_and(|(before, level)| {
             before.incarnation == level.incarnation && level.value < before.value
         })
@@ -326,7 +319,7 @@ impl Reading<'_> {
 
     /// Whether nothing speaks against the member, and it is heard, is within reach or cannot be
     /// probed.
-    fn is_back(&self, before: ClusterIdItem) -> bool {
+    fn is_back(&self, before: History) -> bool {
         let is_cleared =
             self.member.is_none_or(|it| it.takes_work() || it.record.status != Status::Running);
         let is_heard = self.answers.heartbeat > before.low.unwrap_or_default().world;

@@ -3,7 +3,7 @@
 use std::cell::OnceCell;
 use std::collections::{BTreeMap, BTreeSet};
 
-use super::rule::{ANSWER_INTERVALS, ClusterIdItem, Heartbeats, MemberEvidence};
+use super::rule::{ANSWER_INTERVALS, Heartbeats, History, MemberEvidence};
 use crate::core::context::Context;
 use crate::core::failure_detection::heartbeats::peer::Peer;
 use crate::core::failure_detection::known_cluster::KnownCluster;
@@ -34,7 +34,7 @@ impl<'a> EvidenceReader<'a> {
     }
 
     /// All evidence about a member whose record has this `history`.
-    pub(super) fn evidence(&self, key: Key, slot: &Slot, history: ClusterIdItem) -> MemberEvidence {
+    pub(super) fn evidence(&self, key: Key, slot: &Slot, history: History) -> MemberEvidence {
         let (known, peer) = (self.known, self.known.detection.peers().get(key));
         let is_unreachable = known.membership.is_unreachable(key);
         let accusers = self.accusers(key, slot);

@@ -14,7 +14,7 @@ pub(super) const ANSWER_INTERVALS: u32 = 8;
 /// All that this node has for and against one member.
 #[derive(Debug, Clone, Copy)]
 pub(super) struct MemberEvidence {
-    pub(super) history: ClusterIdItem,
+    pub(super) history: History,
     /// It has acknowledged a heartbeat lately, or is excused by the pause that it has announced.
     pub(super) acknowledges: bool,
     pub(super) probes: ProbeResults,
@@ -34,7 +34,7 @@ pub(super) struct MemberEvidence {
 
 /// What this node remembers about a member. The default is that of a member without a record.
 #[derive(Debug, Clone, Copy, Default)]
-pub(super) struct ClusterIdItem {
+pub(super) struct History {
     /// It has replied to a probe lately.
     pub(super) has_replied: bool,
     /// It has done so through other nodes, perhaps somewhat longer ago.
@@ -219,7 +219,7 @@ mod tests {
     /// A trusted neighbour, but for these facts.
     fn evidence(facts: &[Fact]) -> MemberEvidence {
         let mut evidence = MemberEvidence {
-            history: ClusterIdItem::default(),
+            history: History::default(),
             acknowledges: false,
             probes: ProbeResults {
                 is_partial: false,

@@ -158,6 +158,7 @@ fn a_release_before_0_3_0_is_refused_and_reported_once() {
         Encoder::new(&config, &mut buf, identity(9).instance_id(), Tag::default(), &head);
     request.push(&Item::Record(record(9)));
     let len = request.finish();
+    while net[0].poll_event().is_some() {}
     // Those of 0.1.0 and 0.2.0.
     for version in [0x10, 0x11] {
         buf[2] = version;

@@ -90,7 +90,7 @@ impl std::str::FromStr for ClusterId {
         let is_well_formed = text.len() == 16 && text.bytes().all(|byte| byte.is_ascii_hexdigit());
         match u64::from_str_radix(text, 16) {
             Ok(number) if is_well_formed => Ok(Self(number)),
-            _ => Err(IdError::ClusterIdItem { text: text.chars().take(40).collect() }),
+            _ => Err(IdError::ClusterId { text: text.chars().take(40).collect() }),
         }
     }
 }

@@ -4,7 +4,7 @@ use std::time::Duration;
 
 use crate::core::context::Context;
 use crate::core::failure_detection::health::ramp::Ramp;
-use crate::core::failure_detection::health::rule::{ANSWER_INTERVALS, ClusterIdItem};
+use crate::core::failure_detection::health::rule::{ANSWER_INTERVALS, History};
 use crate::core::types::identity::{Incarnation, NodeId};
 use crate::core::types::suspicion_level::LevelSource;
 
@@ -68,9 +68,9 @@ pub(super) struct Timers {
 
 impl Doubt {
     /// What the rule needs to know of the member's past.
-    pub(super) fn history(&self) -> ClusterIdItem {
+    pub(super) fn history(&self) -> History {
         let timers = &self.timers;
-        ClusterIdItem {
+        History {
             has_replied: timers.replied_at.is_some(),
             answers_indirectly: timers.relayed_until.is_some(),
             is_overdue: timers.unhealthy_for >= ANSWER_INTERVALS,
