@@ -9,7 +9,7 @@ use gossip::report::{
     LeaseState, Line, Opinion, QuorumStatus, RefusalReason, Report, Suspicion, Verdict, View,
 };
 use gossip::{Incarnation, NodeId};
-use gossip_page::clock_offset;
+use gossip_page::{clock_offset, short_incarnation};
 
 use crate::levels::{self, Readings};
 use crate::nodes::Nodes;
@@ -319,10 +319,12 @@ impl Model {
 /// Describes an event for the user. Returns `None` for replies that the table shows in another way.
 fn describe(report: &Report, line: &str) -> Option<String> {
     Some(match report {
-        Report::Started { incarnation, .. } => format!("has started, incarnation {incarnation}"),
+        Report::Started { incarnation, .. } => {
+            format!("has started, incarnation {}", short_incarnation(*incarnation))
+        }
         Report::Ready { members, .. } => format!("is ready and knows {members} nodes"),
         Report::Joined { node, incarnation, .. } => {
-            format!("has discovered {node}, incarnation {incarnation}")
+            format!("has discovered {node}, incarnation {}", short_incarnation(*incarnation))
         }
         Report::Left { node, .. } => format!("hears that {node} has left"),
         Report::Suspected { node, phi, .. } => format!("suspects {node}, φ = {phi:.1}"),
@@ -333,6 +335,7 @@ fn describe(report: &Report, line: &str) -> Option<String> {
             format!("verdict about {node}: {verdict}")
         }
         Report::Verdict { node, incarnation, verdict, epoch: Some(epoch), .. } => {
+            let incarnation = short_incarnation(*incarnation);
             format!("learns that {node}, incarnation {incarnation}, is {verdict} (view {epoch})")
         }
         Report::Standing { standing, .. } => {

@@ -3,6 +3,7 @@
 
 use std::env;
 use std::path::{Path, absolute};
+use std::time::Duration;
 
 use clap::builder::BoolishValueParser;
 use clap::parser::ValueSource;
@@ -12,6 +13,7 @@ use gossip::crypto::Keys;
 use serde::{Deserialize, Serialize};
 
 use crate::args::Run;
+use crate::args::value::duration;
 use crate::failure::Failure;
 
 const PREFIX: &str = "GOSSIP_";
@@ -34,8 +36,11 @@ pub(crate) struct Setting {
     /// As it was written. Null if there is none.
     pub(crate) value: Option<String>,
     /// `option`, `default`, the name of a variable, or `request` if it was changed while the agent
-    /// runs.
+    /// runs. `cluster` for a lease length in force that is not the configured one.
     pub(crate) from: String,
+    /// The value that was given, if the cluster's replaces it.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub(crate) ignored: Option<String>,
 }
 
 /// The options of `run`, and `--socket`.
@@ -78,14 +83,31 @@ impl Settings {
                 let parts: Vec<_> = raw.map(|part| part.to_string_lossy()).collect();
                 parts.join(",")
             });
-            Some(Setting { name, value, from })
+            Some(Setting { name, value, from, ignored: None })
         };
         Self { settings: options().iter().filter_map(of).collect() }
     }
 
     /// The value of an option.
     pub(crate) fn value(&self, name: &str) -> Option<&str> {
-        self.settings.iter().find(|setting| setting.name == name)?.value.as_deref()
+        self.get(name)?.value.as_deref()
+    }
+
+    pub(crate) fn get(&self, name: &str) -> Option<&Setting> {
+        self.settings.iter().find(|setting| setting.name == name)
+    }
+
+    /// Shows the lease length that is in force, if it is not the configured one.
+    pub(crate) fn replace_lease_length(&mut self, in_force: Duration) {
+        let Some(setting) = self.settings.iter_mut().find(|it| it.name == "lease-length") else {
+            return;
+        };
+        if setting.value.as_deref().and_then(|text| duration(text).ok()) != Some(in_force) {
+            let configured =
+                setting.value.replace(humantime::format_duration(in_force).to_string());
+            setting.ignored = configured.filter(|_| setting.from != "default");
+            setting.from = "cluster".to_owned();
+        }
     }
 
     /// The seeds, which may be separated by commas or blanks.

@@ -4,6 +4,7 @@
 use crossterm::style::Color;
 use fleet::State;
 use gossip::report::{Opinion, QuorumStatus, Verdict};
+use gossip_page::short_incarnation;
 
 use super::Table;
 use crate::nodes::LEASE;
@@ -104,7 +105,8 @@ fn suspected_by(table: &Table<'_>, index: usize) -> (Color, String) {
 }
 
 fn incarnation(table: &Table<'_>, index: usize) -> (Color, String) {
-    table.model.incarnations[index].map_or(EMPTY, |number| (Color::Reset, number.to_string()))
+    table.model.incarnations[index]
+        .map_or(EMPTY, |number| (Color::Reset, short_incarnation(number)))
 }
 
 /// A node's offset from cluster time as the node itself reports it: the minimum offset if the

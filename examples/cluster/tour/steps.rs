@@ -232,7 +232,7 @@ pub(super) fn words(token: Option<Epoch>) -> String {
 
 /// Formats an incarnation. Every node reports one when it starts.
 pub(super) fn number(incarnation: Option<Incarnation>) -> String {
-    incarnation.map_or("none".to_owned(), |incarnation| incarnation.to_string())
+    incarnation.map_or("none".to_owned(), gossip_page::short_incarnation)
 }
 
 /// All ordered pairs of different nodes.

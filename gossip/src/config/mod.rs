@@ -22,6 +22,12 @@ use crate::input_error::ConfigError;
 /// replies of a majority might never count at the same time. With more, a verdict could rest on an
 /// opinion that was withdrawn long ago.
 const ANSWER_BALLOT_TIMEOUTS: u32 = 4;
+/// How long restarted voters listen (R1). Members that have lost the voters contact them again
+/// every 10 to 25 intervals. A longer time would delay the first decision after an outage.
+const LISTEN_INTERVALS: u32 = 30;
+/// After how many ballot timeouts without progress a voter stops waiting for a view (R2). That
+/// allows for up to twenty fetches. With more, a member could delay its own eviction for longer.
+const FETCH_BALLOT_TIMEOUTS: u32 = 10;
 /// At the reduced rate, at least this many heartbeats are sent within `deaf_after`. With fewer, a
 /// few losses would make a node seem deaf. With more, the default settings would not reach the
 /// lowest rate.
@@ -63,6 +69,8 @@ impl Config {
             ballot_timeout: self.ballot_timeout,
             answer_max: ANSWER_BALLOT_TIMEOUTS * self.ballot_timeout,
             deaf_after: self.deaf_after,
+            listen_for: LISTEN_INTERVALS * self.interval,
+            fetch_timeout: FETCH_BALLOT_TIMEOUTS * self.ballot_timeout,
         }
     }
 

@@ -216,7 +216,9 @@ settings! {
     ///
     /// The initial voters agree on this length during the bootstrap. From then on the view states
     /// it, and [`change_lease_length`](crate::Node::change_lease_length) changes it for all nodes.
-    /// Do that before you raise the [`interval`](Self::interval) of a cluster that is in use.
+    /// A voter that starts with a longer setting than the length in force raises that length. The
+    /// default never does, and a shorter setting has no effect. Raise the length before you raise
+    /// the [`interval`](Self::interval) of a cluster that is in use.
     ///
     /// A longer lease makes verdicts slower: no node is declared dead sooner than this after its
     /// last heartbeat. A node that hears no majority steps down slightly earlier, by

@@ -33,6 +33,14 @@ pub enum Mutant {
     HeedsPhiWhileCutOff,
     /// A new process gives levels from stored tombstones at once.
     BelievesOldTombstones,
+    /// Restarted voters decide at once.
+    SkipsListening,
+    /// A voter goes on deciding while it fetches later views.
+    IgnoresLaterViews,
+    /// A restarted voter waits only for the lease length that it had stored at its start.
+    KeepsShortAmnesty,
+    /// Nodes do not compare their histories.
+    IgnoresOtherHistories,
 }
 
 thread_local! {

@@ -1,4 +1,4 @@
-//! The warning that the configured lease length is not the one in force.
+//! The warning that the configured lease length has no effect.
 
 use std::time::Duration;
 
@@ -24,11 +24,13 @@ impl LeaseLengthWarning {
             && let Some(view) = core.quorum().view()
             && let Some(configured) = self.configured.take()
             && let in_force = view.lease_length.get()
-            && in_force != configured
+            && let is_voter = view.voter_config.vouches(&core.identity().storage)
+            // A voter is about to raise a shorter length.
+            && (configured < in_force || (configured > in_force && !is_voter))
         {
-            let advice = "the configured lease length counts only at the bootstrap: to change the one \
-                          in force, call Node::change_lease_length or run `gossipd lease length`; to \
-                          keep it, remove the setting or make it equal";
+            let advice = "the configured lease length can only raise the one in force, and only on a \
+                          voter: to change the length, call Node::change_lease_length or run `gossipd \
+                          lease length`; to keep it, remove the setting or make it equal";
             tracing::warn!(?configured, ?in_force, advice, "gossip.lease_length_ignored");
         }
     }

@@ -37,8 +37,8 @@ pub(super) fn usable_handover(
 }
 
 /// Continues the handover's incarnation if it matches the storage, and returns the handover.
-/// Otherwise starts a new incarnation, numbered from the storage or, without one, from the wall
-/// clock.
+/// Otherwise starts a new incarnation, numbered from the storage or, without one or with a new
+/// one, from the wall clock.
 pub(super) async fn identify(
     platform: &Platform,
     data_dir: Option<PathBuf>,
@@ -62,7 +62,7 @@ pub(super) async fn identify(
     let (abandoned, platform) = (config.abandoned, platform.clone());
     // The disk may hang, so it is used only on the thread that will also do all later writes.
     let opened = worker.run(move || {
-        let mut storage = Storage::open(platform, &dir, &cluster, &id, fresh)?;
+        let mut storage = Storage::open(platform.clone(), &dir, &cluster, &id, fresh)?;
         if abandon_founding {
             storage.abandon_founding(fresh)?;
         }
@@ -74,7 +74,11 @@ pub(super) async fn identify(
             storage.store(storage.durable().clone())?;
             return Ok((storage, identity, Some(handover)));
         }
-        let incarnation = storage.next_incarnation(0)?;
+        // The name may have run before, without a directory or with another. A directory that is
+        // kept counts by one, because that is how members recognise one that was rolled back (I3).
+        let seen =
+            if storage.is_new() { incarnation_from_wall_clock(&platform).get() - 1 } else { 0 };
+        let incarnation = storage.next_incarnation(seen)?;
         let identity = Identity { id, storage: storage.id(), incarnation, boot };
         Ok::<_, StartError>((storage, identity, None))
     });

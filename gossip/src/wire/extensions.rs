@@ -18,7 +18,7 @@
 use serde::ser::SerializeTuple as _;
 use serde::{Deserialize, Deserializer, Serialize, Serializer, de};
 
-use super::heartbeat::{Pace, Time};
+use super::heartbeat::{Pace, Time, ViewHash};
 use super::mass_failure::{Batch, FailureReport, decode_list, encode_list};
 use super::membership::{Caller, Reachability};
 use super::state::{Message, StateMessage, StateRounds, StateSummary};
@@ -40,6 +40,8 @@ pub enum Extension {
     Time(Time),
     /// The reduced heartbeat rate, in heartbeats whose sender needs no vouchers.
     Pace(Pace),
+    /// The hash of the sender's view, in some heartbeats from and to voters.
+    ViewHash(ViewHash),
     /// Whether the sender can reach a member, in heartbeats and deltas.
     Reachability(Reachability),
     /// The expected receiver and whether the sender has joined a cluster, in join requests and
@@ -128,6 +130,7 @@ impl Serialize for Extension {
             Self::Broadcast(message) => (Broadcast::KIND, message.as_bytes()),
             Self::Time(value) => (Time::KIND, &value.to_bytes()),
             Self::Pace(value) => (Pace::KIND, &value.to_bytes()),
+            Self::ViewHash(value) => (ViewHash::KIND, &value.to_bytes()),
             Self::Reachability(value) => (Reachability::KIND, &value.to_bytes()),
             Self::Caller(value) => (Caller::KIND, &value.to_bytes()),
             Self::Exit(value) => (ExitNotice::KIND, &value.to_bytes()),
@@ -170,6 +173,9 @@ impl Extension {
             }
             Time::KIND => Self::Time(Time::of_bytes(bytes).ok_or("a time is too short")?),
             Pace::KIND => Self::Pace(Pace::of_bytes(bytes).ok_or("a pace is too short")?),
+            ViewHash::KIND => {
+                Self::ViewHash(ViewHash::of_bytes(bytes).ok_or("a hash is too short")?)
+            }
             Reachability::KIND => Self::Reachability(
                 Reachability::of_bytes(bytes)
                     .ok_or("a reachability report is too short or out of range")?,

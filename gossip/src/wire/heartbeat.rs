@@ -152,3 +152,37 @@ impl Pace {
         Some(Self::new(byte & 0x0f, byte >> 4))
     }
 }
+
+/// The hash of the sender's stored view, whose epoch is in the heartbeat. Two nodes with different
+/// hashes for one epoch have different histories.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub struct ViewHash {
+    /// The lower half of the hash, without its lowest bit.
+    hash: u32,
+    /// Whether the sender has found that its history is not that of the receiver, or not that of
+    /// most voters.
+    pub differs: bool,
+}
+
+impl ViewHash {
+    pub(super) const KIND: u16 = 8;
+
+    /// The flag takes the place of the hash's lowest bit.
+    pub fn new(hash: u64, differs: bool) -> Self {
+        Self { hash: hash as u32 & !1, differs }
+    }
+
+    /// Whether this stands for a view with this hash.
+    pub fn matches(self, hash: u64) -> bool {
+        self == Self::new(hash, self.differs)
+    }
+
+    pub(super) fn to_bytes(self) -> [u8; 4] {
+        (self.hash | u32::from(self.differs)).to_le_bytes()
+    }
+
+    pub(super) fn of_bytes(bytes: &[u8]) -> Option<Self> {
+        let word = u32::from_le_bytes(*bytes.first_chunk()?);
+        Some(Self::new(word.into(), word & 1 == 1))
+    }
+}

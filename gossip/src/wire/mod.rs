@@ -37,7 +37,7 @@ pub use broadcast::Broadcast;
 pub use classify::looks_like_heartbeat;
 pub use extensions::{ClusterIdItem, Extension};
 pub use frame::{Encoder, Frame, Reject, decode, reseal};
-pub use heartbeat::{Ack, Contact, Heartbeat, Pace, Survey, Time, Voucher};
+pub use heartbeat::{Ack, Contact, Heartbeat, Pace, Survey, Time, ViewHash, Voucher};
 pub use mass_failure::{Batch, FailureReport};
 pub use membership::{Caller, Reach, Reachability};
 pub use message::{Bucket, Head, Item, Stamp, Sums};

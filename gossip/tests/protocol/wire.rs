@@ -13,8 +13,8 @@ use gossip::member::{BootId, Pause, Refusal, StorageId, Version};
 use gossip::wire::{
     Ack, Age, Bucket, Caller, Contact, Count, Doubt, Doubts, Encoder, Extension, Frame, Head,
     Heartbeat, HeartbeatInterval, InstanceId, Item, Key, Level, Micros, Minor, Opinions, Pace,
-    Padding, QuorumStatus, Reach, Reachability, Reject, Stamp, Sums, Survey, Tag, Time, Voucher,
-    decode, pack, reseal, unpack,
+    Padding, QuorumStatus, Reach, Reachability, Reject, Stamp, Sums, Survey, Tag, Time, ViewHash,
+    Voucher, decode, pack, reseal, unpack,
 };
 use gossip::{Config, Identity, Incarnation, Metadata, NodeId, Opinion, Record, Status};
 
@@ -531,6 +531,18 @@ fn a_time_is_read_as_it_was_written() {
 }
 
 /// A node cannot delay suspicion of itself by more than three intervals.
+#[test]
+fn a_view_hash_is_four_bytes_with_a_flag() {
+    let hash = |differs| Extension::ViewHash(ViewHash::new(0x1122_3344_5566_7788, differs));
+    for (differs, bytes) in
+        [(false, [8, 4, 0x88, 0x77, 0x66, 0x55]), (true, [8, 4, 0x89, 0x77, 0x66, 0x55])]
+    {
+        assert_eq!(pack(&hash(differs)), bytes);
+        assert_eq!(unpack(&bytes).ok(), Some(hash(differs)));
+    }
+    assert!(unpack::<Extension>(&[8, 3, 0x88, 0x77, 0x66]).is_err());
+}
+
 #[test]
 fn a_pace_is_one_byte_within_limits() {
     let pace = |skips, spares| Some(Extension::Pace(Pace::new(skips, spares)));

@@ -1,9 +1,18 @@
 //! The sentence for each event in the event log.
 
-use gossip::NodeId;
 use gossip::report::{LeaseState, QuorumStatus, RefusalReason, Report, Verdict};
+use gossip::{Incarnation, NodeId};
 
 use crate::phrase::Phrase;
+
+/// The last digits of an incarnation, which are enough to tell the runs of one node apart. The
+/// whole number usually has thirteen, because it starts at the wall clock.
+pub fn short_incarnation(incarnation: Incarnation) -> String {
+    match incarnation.get() {
+        number @ ..10_000 => number.to_string(),
+        number => format!("…{:04}", number % 10_000),
+    }
+}
 
 /// Describes an event. `None` if it does not interest an operator, or another entry covers it.
 pub(crate) fn describe(own: &NodeId, report: &Report) -> Option<Phrase> {
@@ -11,10 +20,10 @@ pub(crate) fn describe(own: &NodeId, report: &Report) -> Option<Phrase> {
     let note = |text: &str| Some(Phrase::default().say(text));
     match report {
         Report::Started { incarnation, .. } => {
-            about(own, &format!(" starts, incarnation {incarnation}"))
+            about(own, &format!(" starts, incarnation {}", short_incarnation(*incarnation)))
         }
         Report::Joined { node, incarnation, .. } => {
-            about(node, &format!(" joins, incarnation {incarnation}"))
+            about(node, &format!(" joins, incarnation {}", short_incarnation(*incarnation)))
         }
         Report::Left { node, .. } => about(node, " leaves gracefully"),
         Report::Unreachable { node, .. } => about(node, " is unreachable"),
@@ -28,6 +37,7 @@ pub(crate) fn describe(own: &NodeId, report: &Report) -> Option<Phrase> {
                 Verdict::Left => "has left",
                 _ => return None,
             };
+            let incarnation = short_incarnation(*incarnation);
             about(node, &format!(", incarnation {incarnation}, {content}: decided in view {epoch}"))
         }
         Report::Standing { standing, .. } => match standing {
@@ -49,9 +59,13 @@ pub(crate) fn describe(own: &NodeId, report: &Report) -> Option<Phrase> {
         }
         Report::Paused { seconds, .. } => about(own, &format!(" did not run for {seconds:.1} s")),
         Report::StorageFailed { .. } => about(own, " has a failing disk, and no longer votes"),
-        Report::Superseded { incarnation, .. } => {
-            about(own, &format!(" was started again elsewhere, incarnation {incarnation}"))
-        }
+        Report::Superseded { incarnation, .. } => about(
+            own,
+            &format!(
+                " was started again elsewhere, incarnation {}",
+                short_incarnation(*incarnation)
+            ),
+        ),
         Report::Conflict { node, .. } => {
             about(node, " is the name of two processes: rename or stop one")
         }
@@ -84,7 +98,9 @@ pub(crate) fn describe(own: &NodeId, report: &Report) -> Option<Phrase> {
         Report::SeedOfOtherCluster { addr, .. } => {
             note(&format!("the seed at {addr} belongs to a cluster with another name"))
         }
-        Report::ReleaseTooOld { message, .. } => note(message),
+        Report::ReleaseTooOld { message, .. }
+        | Report::OtherHistory { message, .. }
+        | Report::FetchAbandoned { message, .. } => note(message),
         Report::KeyUnknown { from, key, .. } => note(&format!("{from} uses an unknown key, {key}")),
         Report::RequestDenied { reason, .. } => {
             note(&format!("a request is denied: {}", reason.to_string().replace('_', " ")))

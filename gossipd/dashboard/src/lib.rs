@@ -27,7 +27,7 @@ mod tests;
 mod timeline;
 
 pub use collector::Collector;
-pub use describe::clock_offset;
+pub use describe::{clock_offset, short_incarnation};
 pub use overview::{
     ClockRow, DataSize, Matrix, MemberRow, News, Overview, Own, Sentence, Severity, State, Summary,
     Views,

@@ -58,6 +58,7 @@ const STATES = {
   alive: ['ok', '✓'], heard: ['ok', '✓'], undecided: ['unsure', '?'], pausing: ['unsure', '‖'],
   suspected: ['bad', '!'], suspended: ['bad', '‼'], dead: ['gone', '✕'], left: ['gone', '→'],
   well: ['ok', '✓'], silent: ['bad', '!'], disk_lost: ['bad', '!'], disk_failed: ['bad', '!'],
+  other_history: ['bad', '!'],
 }
 function tag(state, text = words(state)) {
   const [kind, sign] = STATES[state] ?? ['unsure', '?']

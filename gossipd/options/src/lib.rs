@@ -83,8 +83,9 @@ pub struct NodeOptions {
     #[arg(long)]
     insecure: bool,
     /// How long a lease lasts unless the voters renew it, and also how long they wait before they
-    /// declare a silent member dead. Use the same value on all initial voters. To change it later,
-    /// use the command `lease` [default: 10 intervals]
+    /// declare a silent member dead. Use the same value on all initial voters. A voter raises a
+    /// shorter length that is in force. To lower it, use `gossipd lease length` [default: 10
+    /// intervals]
     #[arg(long, visible_alias = "lease", value_name = "DURATION", value_parser = duration)]
     lease_length: Option<Duration>,
     /// Time between two heartbeats. A shorter interval detects crashes sooner, but causes more

@@ -30,7 +30,11 @@ impl Of {
         shell.print(&answer, |Settings { settings }| {
             let mut table = Table::new(&["setting", "value", "from"]);
             for setting in &settings {
-                table.row([&setting.name, setting.value.as_deref().unwrap_or("-"), &setting.from]);
+                let from = match &setting.ignored {
+                    Some(ignored) => format!("{} (the setting {ignored} is ignored)", setting.from),
+                    None => setting.from.clone(),
+                };
+                table.row([&setting.name, setting.value.as_deref().unwrap_or("-"), &from]);
             }
             table.to_string()
         })

@@ -117,6 +117,10 @@ pub(super) async fn counters(ToRead(agent): ToRead) -> Result<Json<Report>, Prob
     Ok(Json(Report::counters(&agent.node().counters().await?)))
 }
 
-pub(super) async fn settings(ToRead(agent): ToRead) -> Json<Settings> {
-    Json(agent.current_settings().await)
+pub(super) async fn settings(ToRead(agent): ToRead) -> Result<Json<Settings>, Problem> {
+    let mut settings = agent.current_settings().await;
+    if let Some(view) = agent.node().view().await? {
+        settings.replace_lease_length(view.lease_length());
+    }
+    Ok(Json(settings))
 }

@@ -162,3 +162,16 @@ fn a_bound_address_that_the_host_has_lost_is_named() {
     let finding = "no longer has the address 10.9.0.1";
     assert!(!before.contains(finding) && after.contains(finding), "{text}");
 }
+
+#[tokio::test]
+async fn a_lease_length_without_effect_is_pointed_out() {
+    let agent = Agent::only_voter("2s").await;
+    agent.ask(&["lease", "length", "3s"]);
+    agent.until(&["settings"], "cluster (the setting 2s is ignored)");
+    let settings = agent.json(&["settings"]);
+    let all = settings["settings"].as_array().expect("a list");
+    let length = all.iter().find(|setting| setting["name"] == "lease-length").expect("listed");
+    assert_eq!(length["value"], "3s");
+    let notes = Findings::of(&agent).about("settings");
+    assert!(notes.iter().any(|it| it.contains("--lease-length 2s has no effect")), "{notes:?}");
+}

@@ -9,8 +9,19 @@ use crate::run::{Failure, Mutation, Run, run};
 
 /// Runs a random scenario, then continues from copies with a crash at each of up to `writes` of its
 /// writes. Returns the number of writes that were tried. If something fails, it shrinks the faults
-/// and explains the failure.
+/// and explains the failure. Every fourth seed also has a schedule with restored disks.
 pub fn run_seed(scenario: &Scenario, writes: u64) -> Result<u64, String> {
+    #[cfg(feature = "lasting")]
+    if scenario.seed.is_multiple_of(4) {
+        let restores = Scenario::with_restores(scenario.seed / 4);
+        run(&restores, false, &|_| {}).map_err(|failure| {
+            format!(
+                "with restores, for seed {}: {}",
+                scenario.seed,
+                explain(&restores, &failure, &|_| {})
+            )
+        })?;
+    }
     if scenario.seed % 4 == 3 {
         // The same schedule, while applications write key/value state.
         let writing: Mutation<'_> = &|world| world.write_state(scenario);

@@ -13,6 +13,13 @@ pub enum Fault {
     Pause(usize),
     /// The process is killed, and started again at the end, with or without its disk.
     Crash { host: usize, disk: bool },
+    /// The host's disk is copied.
+    Backup(usize),
+    /// The host loses power, and starts again at the end from the copy of its disk.
+    Restore(usize),
+    /// An operator empties the disks of the nodes that report another history, and restarts them.
+    /// At the end the operator names the initial voters again.
+    Repair,
     /// The process is killed and never restarted.
     Kill(usize),
     /// The process is killed, and its host sends an exit notice. If it has `commands`, they outlive
@@ -101,6 +108,9 @@ pub struct Scenario {
     /// Whether a crash leaves the host up, so that it refuses datagrams. Otherwise the host is
     /// silent.
     pub refuses: bool,
+    /// Whether voters are restored while no node that knows better reaches them, so that a second
+    /// history may begin.
+    pub may_fork: bool,
     pub faults: Vec<Scheduled>,
     /// When all faults are over, and when the cluster must have recovered.
     pub calm: Nanos,
@@ -172,8 +182,8 @@ impl Scenario {
         }
     }
 
-    /// Limits the link, the packet rate or the CPU during most faults, to between one and three times
-    /// what all heartbeats at the full rate need. The rest of the schedule stays the same.
+    /// Limits the link, the packet rate or the CPU during most faults, to between one and three
+    /// times what all heartbeats at the full rate need. The rest of the schedule stays the same.
     fn with_bottleneck(mut self) -> Self {
         let (mut rng, interval) =
             (Rng::new(self.seed.rotate_left(20)), self.interval_ms * crate::MS);
@@ -378,6 +388,7 @@ impl Scenario {
             defers_reads: true,
             raises: false,
             refuses: false,
+            may_fork: false,
             faults,
             calm,
             end,
@@ -448,6 +459,9 @@ fn random_fault(hosts: usize, interval: Nanos, rng: &mut Rng) -> Fault {
 impl Fault {
     /// Whether this is a user's request rather than a failure.
     pub(crate) fn is_request(&self) -> bool {
-        matches!(self, Self::Lease(..) | Self::Metadata(_) | Self::Drain(_) | Self::Raise(_))
+        matches!(
+            self,
+            Self::Lease(..) | Self::Metadata(_) | Self::Drain(_) | Self::Raise(_) | Self::Backup(_)
+        )
     }
 }

@@ -126,6 +126,8 @@ pub struct Host {
     pub records_in_batches: Vec<Arc<Record>>,
     /// Whether writes fail.
     pub disk_fails: bool,
+    /// Whether its present incarnation has reported that it has another history than most voters.
+    pub is_diverged: bool,
     /// Whether they fail for the time being.
     pub disk_full: bool,
     /// Whether the last write of this incarnation has failed.
@@ -214,6 +216,7 @@ impl Host {
             last_record: None,
             records_in_batches: Vec::new(),
             disk_fails: false,
+            is_diverged: false,
             disk_full: false,
             write_failed: false,
             disk_replaced: false,

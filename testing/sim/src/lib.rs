@@ -40,6 +40,8 @@ pub mod pool_keeper;
 pub mod power_failures;
 pub mod record;
 pub mod recording;
+#[cfg(feature = "lasting")]
+mod restores;
 pub mod rng;
 pub mod run;
 pub mod scale;

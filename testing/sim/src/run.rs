@@ -8,6 +8,7 @@ use crate::fault::{Fault, Scenario, Scheduled};
 use crate::fingerprint::Fingerprint;
 use crate::invariants::Check as _;
 use crate::invariants::Checks;
+use crate::invariants::histories::HistoriesSurface;
 use crate::invariants::liveness::settled;
 use crate::invariants::membership::{converged, misses_end_of_flapping, suspicions_are_withdrawn};
 use crate::invariants::pools::pools_are_exact;
@@ -56,6 +57,8 @@ pub struct Run<'a> {
     /// When the cluster must have recovered.
     pub end: Nanos,
     checks: Checks,
+    /// Replaces the other checkers if there may be two histories, because they assume one.
+    histories: HistoriesSurface,
     /// Whether the checkers are skipped.
     pub unchecked: bool,
     /// The number of steps made, and the step in which each write began.
@@ -94,6 +97,7 @@ impl<'a> Run<'a> {
             scenario,
             end,
             checks,
+            histories: HistoriesSurface::default(),
             unchecked: false,
             steps: 0,
             writes: Vec::new(),
@@ -145,7 +149,12 @@ impl<'a> Run<'a> {
         if self.unchecked {
             return Ok(());
         }
-        self.checks.after(&self.world, host, events).map_err(|what| self.failed(what))
+        let outcome = if self.scenario.may_fork {
+            self.histories.after(&self.world, host, events)
+        } else {
+            self.checks.after(&self.world, host, events)
+        };
+        outcome.map_err(|what| self.failed(what))
     }
 
     /// Starts a host, or begins or ends a fault. Returns the hosts that this touched, with their
@@ -221,7 +230,7 @@ impl<'a> Run<'a> {
         if self.world.network.stats.longest > gossip::core::DATAGRAM_MAX {
             return Err(format!("a datagram of {} bytes", self.world.network.stats.longest));
         }
-        if self.world.disks.rollbacks_reported > 0 {
+        if self.world.disks.rollbacks_reported > 0 && self.world.disks.backups.is_empty() {
             return Err("I3: a disk was reported as rolled back, but none was".to_owned());
         }
         Ok(())

@@ -30,8 +30,12 @@ impl Traffic {
 }
 
 fn kind(head: &Head, items: &[Item]) -> &'static str {
-    let is_update =
-        |item: &Item| !matches!(item, Item::Extension(Extension::Pace(_) | Extension::Time(_)));
+    let is_update = |item: &Item| {
+        !matches!(
+            item,
+            Item::Extension(Extension::Pace(_) | Extension::Time(_) | Extension::ViewHash(_))
+        )
+    };
     match head {
         Head::Heartbeat(_) if items.iter().any(is_update) => "heartbeats with updates",
         Head::Heartbeat(_) => "heartbeats",

@@ -298,6 +298,23 @@ pub enum Event {
         /// The cluster id of the other cluster.
         genesis: ClusterId,
     },
+    /// A node's history of decisions differs from that of a majority of the voters, because a voter
+    /// was restored from a backup or a snapshot. That node reports it, and so do the voters.
+    ///
+    /// The node has lost its leases, gets no others and does not vote. Stop it, empty its data
+    /// directory, and start it again. If it was a voter, then call
+    /// [`change_voters`](crate::core::Node::change_voters) with the same names as before.
+    OtherHistory {
+        /// The node, which may be this one.
+        id: NodeId,
+    },
+    /// This voter has heard of a later view, but could not fetch it, and goes on deciding without
+    /// it. If the voters were restored from a backup, that may start a
+    /// [second history](Self::OtherHistory).
+    FetchAbandoned {
+        /// The epoch of that view.
+        epoch: Epoch,
+    },
     /// A member's release is older than the cluster version ([`View::cluster_version`]), so it
     /// cannot follow the views: upgrade it. It remains a member, is observed and gets verdicts, but
     /// gets neither a vote nor a new lease.

@@ -5,6 +5,12 @@ use std::fmt;
 use crate::core::types::identity::NodeId;
 use crate::core::types::view::ClusterId;
 
+pub(crate) const OTHER_HISTORY_CAUSE: &str =
+    "because a voter was restored from a backup or a snapshot";
+pub(crate) const OTHER_HISTORY_ADVICE: &str = "stop the process, empty its data directory, and start \
+     it again; if it was a voter, then name the same voters again (change_voters, or `gossipd voters \
+     NAMES`)";
+
 /// The health of one voter.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
 #[non_exhaustive]
@@ -19,6 +25,9 @@ pub enum VoterCondition {
     /// Storage failed: the voter is reachable but cannot persist its state, so it neither votes nor
     /// vouches.
     DiskFailed,
+    /// The voter's history of decisions is not this node's, because a voter was restored from a
+    /// backup. For this node itself: its history is not that of most voters.
+    OtherHistory,
 }
 
 /// The health of the voters, as this node sees it.
@@ -63,9 +72,16 @@ impl VoterHealth {
 /// Describes each fault and its remedy.
 impl fmt::Display for VoterHealth {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        use VoterCondition::{DiskFailed, DiskLost, Silent};
+        use VoterCondition::{DiskFailed, DiskLost, OtherHistory, Silent};
         if self.all_well() {
             return f.write_str("all voters are well");
+        }
+        if 2 * self.count(OtherHistory) > self.voters.len() {
+            return write!(
+                f,
+                "this node has another history of decisions than most voters, {OTHER_HISTORY_CAUSE}: \
+                 {OTHER_HISTORY_ADVICE}"
+            );
         }
         for (condition, what) in [
             (Silent, "not heard"),
@@ -80,7 +96,14 @@ impl fmt::Display for VoterHealth {
                 write!(f, "{}: {what}; ", self.names(condition))?;
             }
         }
+        if self.count(OtherHistory) > 0 {
+            let names = self.names(OtherHistory);
+            write!(f, "{names}: has another history of decisions, {OTHER_HISTORY_CAUSE}; ")?;
+        }
         match self.may_fail() {
+            Some(_) if self.count(OtherHistory) > 0 => {
+                write!(f, "on that node, {OTHER_HISTORY_ADVICE}")
+            }
             _ if self.is_lost() => write!(
                 f,
                 "the voters of cluster {} have lost too many data directories to decide anything: \

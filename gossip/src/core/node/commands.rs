@@ -262,6 +262,13 @@ impl Node {
         Ok(())
     }
 
+    /// Raises the lease length that is in force to the [configured](crate::ConfigBuilder::lease)
+    /// one, as soon as this node votes. It never lowers the length. Call this after a start, if the
+    /// user has chosen the length.
+    pub fn enforce_lease_length(&mut self) {
+        self.voting.enforce_lease_length(&self.cx);
+    }
+
     /// Requests a new [lease length](crate::ConfigBuilder::lease) for all nodes. A
     /// [view](crate::Event::View) reports the change.
     ///

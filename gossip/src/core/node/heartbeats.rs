@@ -86,8 +86,12 @@ impl Node {
                 voting.on_voucher(&mut env, at, voucher, sent);
             }
         }
+        let hash = items.iter().find_map(|item| match item {
+            Item::Extension(Extension::ViewHash(hash)) => Some(*hash),
+            _ => None,
+        });
         let (voting, mut env) = self.voting_and_surroundings();
-        voting.on_peer_epoch(&mut env, at, beat.epoch);
+        voting.on_peer_views(&mut env, at, beat, hash);
         if has_moved {
             self.report_move(key, from);
         }

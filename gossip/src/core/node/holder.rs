@@ -4,6 +4,7 @@ use std::fmt;
 
 use super::Node as Core;
 use crate::core::consensus::quorum::LEASES_MAX;
+use crate::core::events::voter_health::{OTHER_HISTORY_ADVICE, OTHER_HISTORY_CAUSE};
 use crate::core::pool::Peer;
 use crate::core::types::time::{Moment, Now};
 use crate::core::types::view::{ClusterId, Epoch, LeaseName};
@@ -64,6 +65,8 @@ pub enum LeaseWait {
     Store,
     /// The cluster has the most leases that it can, so a request for another is denied.
     Full,
+    /// The node has [another history](crate::Event::OtherHistory) than most voters.
+    OtherHistory,
 }
 
 impl fmt::Display for LeaseWait {
@@ -73,16 +76,21 @@ impl fmt::Display for LeaseWait {
                 "this node has not joined its cluster yet: check that a seed is running and \
                  reachable",
             ),
+            Self::OtherHistory => write!(
+                f,
+                "this node has another history of decisions than most voters, {OTHER_HISTORY_CAUSE}: \
+                 {OTHER_HISTORY_ADVICE}"
+            ),
             Self::Store => f.write_str(
                 "this node has no view yet: it cannot use its store, or the record is missing and \
                  it waits for the grace period",
             ),
             Self::NoVoters => f.write_str(
                 "this node knows of no voters, and only voters grant leases: start one, three or \
-                 five nodes with a data directory and the same list of founders",
+                 five nodes with a data directory and the same list of initial voters",
             ),
-            Self::Bootstrapping { initial_voters: founders } => {
-                let names: Vec<&str> = founders.iter().map(NodeId::as_str).collect();
+            Self::Bootstrapping { initial_voters } => {
+                let names: Vec<&str> = initial_voters.iter().map(NodeId::as_str).collect();
                 let names = names.join(", ");
                 write!(
                     f,
@@ -112,9 +120,9 @@ impl Core {
         Some((self.quorum().holds(lease)?, self.quorum().lease_until()))
     }
 
-    /// Who holds a lease. `None` if it is free, or if this node has no view.
+    /// Who holds a lease. `None` if it is free, or if this node has no view of the voters' history.
     pub fn holder(&self, lease: &LeaseName) -> Option<Holder> {
-        let view = self.quorum().view()?;
+        let view = self.quorum().view().filter(|_| !self.quorum().is_diverged())?;
         let grant = view.leases.get(lease)?;
         // The address of a later incarnation would lead to a process that does not hold the lease.
         let peer = match self.member(&grant.owner.id) {
@@ -132,6 +140,9 @@ impl Core {
     /// Why a request of this node for a lease has to wait at `now`. `None` if this node holds the
     /// lease or knows of no obstacle.
     pub fn why_waiting(&self, now: Now, lease: &LeaseName) -> Option<LeaseWait> {
+        if self.quorum().is_diverged() {
+            return Some(LeaseWait::OtherHistory);
+        }
         if self.quorum().view().is_none() {
             return Some(match self.config().voters() {
                 _ if self.quorum().store().is_some() => LeaseWait::Store,

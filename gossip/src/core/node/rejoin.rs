@@ -101,6 +101,7 @@ impl Node {
             false => Self::new(now, setup),
         };
         let mut previous = std::mem::replace(self, next);
+        self.voting.inherit_start(&previous.voting);
         self.inherit_state(&mut previous);
         self.inherit_counters(previous.counters());
         self.lifecycle.rejoin.inherit(&previous.lifecycle.rejoin);

@@ -76,7 +76,7 @@ impl Node {
             ack: peer.silence.ack(self.cx.now.into()),
             ack_lag,
             quorum_status: self.voting.quorum_status(),
-            epoch: self.view().map(|view| view.epoch),
+            epoch: self.voting.announced_epoch(),
             returning: !peer.neighbour,
             voucher,
             survey,
@@ -85,6 +85,9 @@ impl Node {
         let mut encoder =
             Encoder::new(&self.cx.config, buf, self.cx.instance, instance.tag(), &head);
 
+        if let Some(hash) = self.voting.write_view_hash(&self.cx, peer, surveys) {
+            encoder.push(&Item::Extension(Extension::ViewHash(hash)));
+        }
         if let Some(pace) = pace {
             encoder.push(&Item::Extension(Extension::Pace(pace)));
         }

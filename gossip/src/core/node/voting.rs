@@ -45,6 +45,11 @@ impl Node {
 
     /// Runs once per interval. Each step sees the effects of those before it.
     pub(super) fn tick_voting(&mut self) {
+        let (voting, mut env) = self.voting_and_surroundings();
+        let has_other_neighbours = voting.compare_histories(&mut env);
+        if has_other_neighbours {
+            self.update_neighbours();
+        }
         self.with_voting(Voting::tick);
         self.update_verdicts();
         if let Some(view) = self.quorum().view().cloned() {

@@ -17,6 +17,11 @@ impl Voting {
         self.quorum.note_cluster_epoch(epoch);
     }
 
+    /// Takes over what the previous incarnation of this process knew about its start.
+    pub(crate) fn inherit_start(&mut self, previous: &Self) {
+        self.quorum.inherit(&previous.quorum);
+    }
+
     /// Steps down, because another node has refused this incarnation.
     pub(crate) fn handle_own_refusal(&mut self) {
         self.quorum.handle_own_refusal();

@@ -6,12 +6,12 @@ use std::sync::Arc;
 use super::auto_voters::names_of;
 use super::{Surroundings, Voting};
 use crate::core::budget::Work;
-use crate::core::consensus::quorum::{Envelope, Epoch, Message, Recipient, View};
+use crate::core::consensus::quorum::{Envelope, Message, Recipient, View};
 use crate::core::context::{Route, route_to};
 use crate::core::failure_detection::heartbeats::Detection;
 use crate::core::failure_detection::probing::{Permit, Prober, Reply};
 use crate::core::types::identity::{Identity, Key, NodeId, StorageId};
-use crate::wire::{Frame, Head, Minor, Tag};
+use crate::wire::{Frame, Head, Heartbeat, Minor, Tag, ViewHash};
 
 impl Voting {
     /// Handles a datagram with messages for the quorum. Returns whether it was accepted, so that
@@ -51,6 +51,12 @@ impl Voting {
             && frame.reads < self.decided_version()
         {
             return false;
+        }
+        if let Some(at) = env.detection.peers().position(frame.from) {
+            let is_accepted = self.accepts_history(env, at, &envelope.message);
+            if !is_accepted {
+                return false;
+            }
         }
         // Every node that has lost its neighbours fetches views from the voters, which have
         // evictions to decide at the same time.
@@ -155,17 +161,22 @@ impl Voting {
         self.view().map_or(Minor::FIRST, View::cluster_version)
     }
 
-    /// Records the epoch that a heartbeat reports, and catches up if that is ahead.
-    pub(crate) fn on_peer_epoch(
+    /// Records what a heartbeat says about its sender's views, and catches up if they are ahead.
+    pub(crate) fn on_peer_views(
         &mut self,
         env: &mut Surroundings<'_>,
         at: usize,
-        epoch: Option<Epoch>,
+        beat: &Heartbeat,
+        hash: Option<ViewHash>,
     ) {
-        env.detection.notes_mut(at).views.note_stored(epoch);
-        if !self.awaits_views(env) {
-            self.quorum.handle_epoch(peer_recipient(env.detection, at), epoch);
+        env.detection.notes_mut(at).views.note_stored(beat.epoch);
+        if let Some(hash) = hash {
+            self.on_view_hash(env, at, beat.epoch, hash);
         }
+        if !self.awaits_views(env) && !env.detection.peers()[at].notes.history.differs() {
+            self.quorum.handle_epoch(peer_recipient(env.detection, at), beat.epoch);
+        }
+        self.note_uptime(env, at, beat);
     }
 
     /// Warns a node of another cluster that has the name of a voter in this one (I5).

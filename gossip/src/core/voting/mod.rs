@@ -10,7 +10,9 @@
 
 mod auto_voters;
 mod dissemination;
+mod histories;
 mod incarnation;
+mod listening;
 mod messages;
 mod observations;
 mod requests;
@@ -60,6 +62,8 @@ pub(crate) struct Voting {
     voter_leave: VoterLeave,
     store: StoreState,
     upgrade: VersionUpgrade,
+    /// Whether a peer has another history. Only the voters can say which one counts.
+    has_dispute: bool,
 }
 
 /// The other components that voting reads or calls.
@@ -105,6 +109,7 @@ impl Voting {
             voter_leave: VoterLeave::default(),
             store: StoreState::default(),
             upgrade: VersionUpgrade::default(),
+            has_dispute: false,
         }
     }
 

@@ -51,6 +51,10 @@ impl Voting {
         Ok(())
     }
 
+    pub(crate) fn enforce_lease_length(&mut self, cx: &Context) {
+        self.quorum.raise_lease_length(cx.config.quorum_settings().lease_length);
+    }
+
     /// Returns false if the cluster already has the highest version.
     pub(crate) fn raise_cluster_version(
         &mut self,

@@ -27,11 +27,11 @@ impl Voting {
 
     /// The members that this node must observe in a cluster of any size. Voters observe each other,
     /// as do the initial voters before bootstrap, and a node that holds or requests a lease
-    /// observes the voters.
+    /// observes the voters. So does a node that has met another history.
     pub(crate) fn needed(&self, cx: &Context, membership: &Membership) -> Vec<Key> {
         let needs = match self.view() {
             None => cx.config.voters.contains(&cx.identity.id),
-            Some(_) => self.is_voter(cx) || self.quorum.wants_vouchers(),
+            Some(_) => self.is_voter(cx) || self.quorum.wants_vouchers() || self.has_dispute,
         };
         let mut keys = if needs { self.voter_keys(cx) } else { Vec::new() };
         keys.retain(|&key| key != cx.key && membership.members.listed(key).is_some());

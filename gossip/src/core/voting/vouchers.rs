@@ -47,7 +47,7 @@ impl Voting {
     pub(crate) fn write_voucher(&mut self, env: &Surroundings<'_>, at: usize) -> Option<Voucher> {
         let cluster_id = self.view()?.cluster_id;
         let peer = &env.detection.peers()[at];
-        if !peer.rate.wants_vouchers() {
+        if !peer.rate.wants_vouchers() || peer.notes.history.differs() {
             return None;
         }
         let receipt = peer.silence.read_at()?;

@@ -79,6 +79,11 @@ impl Storage {
         self.state.storage
     }
 
+    /// Whether no incarnation has started from this storage yet.
+    pub(crate) fn is_new(&self) -> bool {
+        self.state.incarnation == 0
+    }
+
     /// Whether `identity` is the latest incarnation that started from this storage.
     pub(crate) fn is_of(&self, identity: &crate::Identity) -> bool {
         (self.state.storage, self.state.incarnation)

@@ -134,6 +134,9 @@ pub(crate) fn start(
         None if launch.store.is_some() => Core::with_store(clocks.now(), setup, None),
         None => Core::new(clocks.now(), setup),
     };
+    if launch.chosen_lease.is_some() {
+        core.enforce_lease_length();
+    }
     core.set_receive_capacity(launch.capacity.min);
     core.set_cookie_secret([random()?, random()?]);
     for notice in &launch.exits {

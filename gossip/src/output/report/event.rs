@@ -147,6 +147,12 @@ impl Report {
             Event::Votes { votes } => Self::votes(votes),
             Event::HistoryAbandoned { view } => Self::HistoryAbandoned(View::from(&**view)),
             Event::DuplicateCluster { .. } => Self::DuplicateCluster { message: event.to_string() },
+            Event::OtherHistory { id } => {
+                Self::OtherHistory { node: id.clone(), message: event.to_string() }
+            }
+            Event::FetchAbandoned { epoch } => {
+                Self::FetchAbandoned { epoch: *epoch, message: event.to_string() }
+            }
             Event::StoreFailed { .. } => Self::StoreFailed { message: event.to_string() },
             Event::StoreRecovered => Self::StoreRecovered {},
             Event::TakeoverPending { by, wait, record_lost } => Self::TakeoverPending {

@@ -340,6 +340,22 @@ pub enum Report {
         /// The id of the other cluster, and what to do.
         message: String,
     },
+    /// A node has another history of decisions than most voters.
+    #[non_exhaustive]
+    OtherHistory {
+        /// The node, which may be this one.
+        node: NodeId,
+        /// The cause, and what to do.
+        message: String,
+    },
+    /// This voter has given up on fetching a later view, and goes on deciding.
+    #[non_exhaustive]
+    FetchAbandoned {
+        /// The epoch of that view.
+        epoch: Epoch,
+        /// The same for people, and what to check.
+        message: String,
+    },
     /// A request to the store has failed.
     #[non_exhaustive]
     StoreFailed {

@@ -187,6 +187,8 @@ words_for_variants! {
         DiskLost,
         /// It is heard, but it cannot store its hard state.
         DiskFailed,
+        /// The voter has another history of decisions, because a voter was restored from a backup.
+        OtherHistory,
     }
     /// Why a request was denied.
     DenialReason from quorum_status::Denial {

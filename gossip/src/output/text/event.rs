@@ -3,6 +3,7 @@
 use std::fmt::{self, Display, Formatter};
 
 use super::{Name, Names, write_opinion};
+use crate::core::events::voter_health::{OTHER_HISTORY_ADVICE, OTHER_HISTORY_CAUSE};
 use crate::core::types::metadata::MetadataChange;
 use crate::output::deciding_epoch;
 use crate::{Event, NodeId};
@@ -126,6 +127,16 @@ fn describe(f: &mut Formatter<'_>, event: &Event) -> fmt::Result {
         Event::HistoryAbandoned { view } => {
             write!(f, "cluster {} is abandoned, after {view}", view.cluster_id)
         }
+        Event::OtherHistory { id } => write!(
+            f,
+            "{} has another history of decisions than most voters, {OTHER_HISTORY_CAUSE}, and can \
+             neither vote nor hold a lease",
+            Name(id)
+        ),
+        Event::FetchAbandoned { epoch } => write!(
+            f,
+            "this voter cannot fetch view {epoch}, which a member has announced, and decides without it"
+        ),
         Event::DuplicateCluster { genesis } => write!(
             f,
             "this node has bootstrapped a second cluster although it is a voter of cluster \
@@ -247,6 +258,10 @@ fn advice(event: &Event) -> Option<&'static str> {
             "check that host's time daemon, its time servers, and the host of its virtual machine"
         }
         Event::ClocksDisagree => "compare each voter's clock with one that you trust",
+        Event::OtherHistory { .. } => OTHER_HISTORY_ADVICE,
+        Event::FetchAbandoned { .. } => {
+            "check the network, and whether a voter was restored from a backup"
+        }
         Event::DuplicateCluster { .. } => {
             "stop it, delete its data directory, and start it without initial voters and with a \
              seed of that cluster"
@@ -348,6 +363,8 @@ pub(crate) fn log_problem(event: &Event) {
         Event::SeedOfOtherCluster { addr } => warn!(%addr, advice, "gossip.seed_of_other_cluster"),
         Event::ReleaseTooOld { addr } => warn!(%addr, advice = %event, "gossip.release_too_old"),
         Event::DuplicateCluster { .. } => error!(advice = %event, "gossip.duplicate_cluster"),
+        Event::OtherHistory { id } => error!(?id, advice = %event, "gossip.other_history"),
+        Event::FetchAbandoned { epoch } => warn!(%epoch, advice = %event, "gossip.fetch_abandoned"),
         Event::StoreFailed { error } => warn!(%error, "gossip.store_failed"),
         Event::TakeoverPending { by, wait, record_lost } => {
             warn!(?by, ?wait, record_lost, advice, "gossip.takeover_pending");

@@ -89,6 +89,7 @@ words! {
         Self::Silent => "silent",
         Self::DiskLost => "disk lost",
         Self::DiskFailed => "disk failed",
+        Self::OtherHistory => "other history",
     }
     // A clause about the suspect.
     SuspicionReason {

@@ -3,6 +3,7 @@
 mod detector;
 mod flush;
 mod pool;
+mod restarts;
 mod state;
 mod store;
 

@@ -26,6 +26,8 @@ pub fn settings() -> Settings {
         interval: 100 * MS,
         ballot_timeout: 200 * MS,
         answer_max: 800 * MS,
+        listen_for: Duration::ZERO,
+        fetch_timeout: 2000 * MS,
         deaf_after: 2000 * MS,
     }
 }

@@ -17,6 +17,7 @@ pub(super) fn check(state: &AgentState) -> Vec<Finding> {
     findings.extend(connectivity(state));
     findings.extend(exclusions(state));
     findings.extend(leases(state));
+    findings.extend(ignored_lease_length(state));
     findings.extend(list_of_initial_voters(state));
     findings.extend(events(state));
     findings
@@ -206,6 +207,16 @@ fn leases(state: &AgentState) -> Option<Finding> {
     })
 }
 
+fn ignored_lease_length(state: &AgentState) -> Option<Finding> {
+    let setting = state.settings.get("lease-length")?;
+    let (ignored, in_force) = (setting.ignored.as_ref()?, setting.value.as_ref()?);
+    let message = format!(
+        "--lease-length {ignored} has no effect, because {in_force} is in force: change the setting, \
+         or run `gossipd lease length {ignored}`"
+    );
+    Some(Finding::note("settings", message))
+}
+
 fn clock(state: &AgentState) -> Finding {
     const CHECK: &str = "clock";
     let limit =
@@ -271,7 +282,9 @@ fn events(state: &AgentState) -> Vec<Finding> {
             Report::SeedOfOtherCluster { addr, .. } => {
                 format!("the seed at {addr} is of a cluster with another name")
             }
-            Report::ReleaseTooOld { message, .. } => message.clone(),
+            Report::ReleaseTooOld { message, .. }
+            | Report::OtherHistory { message, .. }
+            | Report::FetchAbandoned { message, .. } => message.clone(),
             Report::KeyUnknown { from, message, .. } => format!("{from}: {message}"),
             Report::Outdated { node, message, .. } => format!("{node}: {message}"),
             Report::VotersAwaited { names, message, .. } => {
@@ -303,6 +316,8 @@ fn events(state: &AgentState) -> Vec<Finding> {
 fn settles(later: &Report, trouble: &Report) -> bool {
     match (trouble, later) {
         (Report::Refused { reason, .. }, Report::Ready { .. }) => word(reason) != "other cluster",
+        // If it still has another history, that is reported again.
+        (Report::OtherHistory { node, .. }, Report::Joined { node: joined, .. }) => node == joined,
         (Report::VotersAwaited { .. }, Report::View(view)) => view.next.is_some(),
         (Report::VotersAwaited { .. }, Report::RequestDenied { .. })
         | (Report::ClocksDisagree { .. }, Report::ClocksAgree { .. }) => true,
@@ -331,6 +346,8 @@ mod tests {
         let ready = json!({"event": "ready", "node": "n1", "members": 3});
         let awaited = json!({"event": "voters_awaited", "names": ["n9"], "message": ""});
         let disagree = json!({"event": "clocks_disagree", "message": ""});
+        let other_history = json!({"event": "other_history", "node": "n2", "message": ""});
+        let joined = |node| json!({"event": "joined", "node": node, "incarnation": 2, "addr": "127.0.0.1:7002"});
         for (trouble, later, over) in [
             (&refused("name_conflict"), &ready, true),
             // A node gets ready in its own cluster, while a seed still points to another.
@@ -340,6 +357,8 @@ mod tests {
             (&awaited, &json!({"event": "request_denied", "reason": "voters"}), true),
             (&disagree, &json!({"event": "clocks_agree"}), true),
             (&disagree, &ready, false),
+            (&other_history, &joined("n2"), true),
+            (&other_history, &joined("n3"), false),
         ] {
             let report =
                 |line: &Value| serde_json::from_str::<Report>(&line.to_string()).expect("a report");

@@ -83,7 +83,7 @@ fn holds_any(world: &World, host: usize) -> bool {
 }
 
 /// S5: at most one handle of each lease is valid, by its holder's own clock.
-fn one_holder(world: &World) -> Result<(), String> {
+pub(super) fn one_holder(world: &World) -> Result<(), String> {
     let mut holders: BTreeMap<&LeaseName, usize> = BTreeMap::new();
     for (index, host) in world.hosts.iter().enumerate() {
         let Some(node) = &host.node else { continue };

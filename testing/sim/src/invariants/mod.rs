@@ -9,6 +9,7 @@ pub mod clocks;
 pub mod commands;
 pub mod event_order;
 pub mod forgotten;
+pub mod histories;
 pub mod large_clusters;
 pub mod leases;
 pub mod levels;

@@ -30,6 +30,16 @@ pub struct Disks {
     pub replaced: BTreeMap<StorageId, Durable>,
     /// How often a node was told that its storage had been rolled back.
     pub rollbacks_reported: u64,
+    /// The copies of disks, by host.
+    pub backups: BTreeMap<usize, Backup>,
+}
+
+/// What a disk had when it was copied.
+#[derive(Debug, Clone)]
+pub struct Backup {
+    incarnation: u64,
+    storage: StorageId,
+    durable: Durable,
 }
 
 impl Default for Disks {
@@ -41,6 +51,7 @@ impl Default for Disks {
             crash_at: None,
             replaced: BTreeMap::new(),
             rollbacks_reported: 0,
+            backups: BTreeMap::new(),
         }
     }
 }
@@ -52,6 +63,28 @@ impl World {
         self.disks.replaced.insert(host.disk, std::mem::take(&mut host.durable));
         host.disk_replaced = true;
         host.new_disk(&mut self.rng);
+    }
+
+    /// Copies a host's disk.
+    pub fn back_up(&mut self, index: usize) {
+        let host = &self.hosts[index];
+        let (incarnation, storage, durable) = (host.stored, host.disk, host.durable.clone());
+        self.disks.backups.insert(index, Backup { incarnation, storage, durable });
+    }
+
+    /// Starts a host that is down from the copy of its disk, if there is one.
+    pub fn start_from_backup(&mut self, index: usize) {
+        let host = &mut self.hosts[index];
+        if let Some(backup) = self.disks.backups.get(&index).cloned() {
+            (host.stored, host.disk, host.durable) =
+                (backup.incarnation, backup.storage, backup.durable);
+        }
+        self.start(index, self.hosts[index].stored + 1);
+    }
+
+    /// The incarnation in which the driver starts from an empty disk.
+    pub fn incarnation_from_clock(&self, index: usize) -> u64 {
+        self.hosts[index].wall(self.now) / MS
     }
 
     /// Gives every host an empty disk of its own.

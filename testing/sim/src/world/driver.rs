@@ -114,6 +114,10 @@ impl World {
     fn handle_events(&mut self, index: usize, events: &[Event]) {
         for event in events {
             match event {
+                Event::Started { .. } => self.hosts[index].is_diverged = false,
+                Event::OtherHistory { id } if *id == self.hosts[index].id => {
+                    self.hosts[index].is_diverged = true;
+                }
                 Event::Ready => self.hosts[index].was_known = true,
                 // If the node notified no neighbour, this does not count as a leave that other
                 // nodes know of.

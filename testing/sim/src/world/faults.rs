@@ -39,6 +39,9 @@ impl World {
             Fault::LaggingName => self.faults.name_lags = true,
             &Fault::Pause(host) => self.pause(host),
             &Fault::Crash { host, .. } | &Fault::Kill(host) => self.end_process(host),
+            &Fault::Backup(host) => self.back_up(host),
+            &Fault::Restore(host) => self.crash(host),
+            Fault::Repair => return self.empty_diverged_disks(),
             &Fault::Exit { host, commands, .. } => self.exit(number, host, commands),
             &Fault::Replace { host, .. } => {
                 self.end_process(host);
@@ -141,6 +144,14 @@ impl World {
                 self.start(host, incarnation);
                 return vec![(host, self.drain(host))];
             }
+            Fault::Restore(host) => {
+                self.start_from_backup(host);
+                return vec![(host, self.drain(host))];
+            }
+            Fault::Repair => {
+                let names = self.config.voters().to_vec();
+                self.command(0, |node, now| node.change_voters(now, &names).is_ok());
+            }
             Fault::Exit { host, restart, .. } => {
                 if restart && self.hosts[host].node.is_none() && !self.hosts[host].leaving {
                     self.start(host, self.hosts[host].stored + 1);
@@ -208,7 +219,26 @@ impl World {
                 (host.durable, host.disk_replaced) = (Durable::default(), true);
             }
         }
-        if self.mutants.wiping_keeps == Kept::IdAndCount { self.hosts[index].stored + 1 } else { 1 }
+        match self.mutants.wiping_keeps {
+            Kept::IdAndCount => self.hosts[index].stored + 1,
+            Kept::Nothing if !self.disks.backups.is_empty() => self.incarnation_from_clock(index),
+            // The other schedules cover a host whose clock has not been set.
+            _ => 1,
+        }
+    }
+
+    /// Restarts the nodes that have reported another history with empty disks, and returns them.
+    fn empty_diverged_disks(&mut self) -> Vec<usize> {
+        let diverged =
+            Vec::from_iter((0..self.hosts.len()).filter(|&it| self.hosts[it].is_diverged));
+        diverged.iter().for_each(|&host| self.crash(host));
+        for &host in &diverged {
+            self.replace_disk(host);
+            self.start(host, self.incarnation_from_clock(host));
+            let events = self.drain(host);
+            self.observers.command_events.push((host, events));
+        }
+        diverged
     }
 
     /// Gives a command to a process. Returns whether the process is running and has accepted it.

@@ -168,6 +168,8 @@ impl Genesis {
             interval: Duration::ZERO,
             ballot_timeout: Duration::ZERO,
             answer_max: Duration::ZERO,
+            listen_for: Duration::ZERO,
+            fetch_timeout: Duration::MAX,
             deaf_after: Duration::MAX,
         };
         let identity = identity(host, disk);

@@ -207,6 +207,8 @@ impl Model for Holders {
                 interval: Duration::ZERO,
                 ballot_timeout: Duration::ZERO,
                 answer_max: Duration::ZERO,
+                listen_for: Duration::ZERO,
+                fetch_timeout: Duration::MAX,
                 deaf_after: Duration::MAX,
             };
             let found = Durable { view: Some(view.clone()), ..Durable::default() };

@@ -26,4 +26,5 @@ mod holder;
 mod lease;
 mod opinion;
 mod register;
+mod restore;
 mod stubs;

@@ -117,6 +117,8 @@ impl Opinions {
             interval: TICK,
             ballot_timeout: Duration::ZERO,
             answer_max: Self::FRESH * TICK,
+            listen_for: Duration::ZERO,
+            fetch_timeout: Duration::MAX,
             deaf_after: Duration::MAX,
         };
         let (storage, incarnation) = (disk(host), Incarnation::FIRST);

@@ -49,6 +49,7 @@ mod random_schedules;
 mod reconfiguration;
 mod refusals;
 mod rejoin_backoff;
+mod restores;
 mod rollback;
 mod scale;
 mod sealed;

@@ -53,6 +53,10 @@ impl<R: Register> Quorum<R> {
             ),
             "a node follows one cluster, and never returns to an earlier view (I1, S1)"
         );
+        if self.cx.deciding().is_some() && self.cx.hard_state.acceptor().accepted.is_some() {
+            self.cx.recovery.note_vote();
+        }
+        self.cx.recovery.on_learned(self.cx.now.boot, &self.cx.settings, view.epoch);
         self.cx.newest_hash = view.hash();
         self.vouchers.on_learned(&self.cx, &view);
         self.catchup.on_learned();

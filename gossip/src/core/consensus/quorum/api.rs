@@ -10,6 +10,7 @@ use super::message::{Envelope, Message, Recipient, RequestKind};
 use super::register::Register;
 use super::vouchers::MissingVoucher;
 use crate::codec::Minor;
+use crate::core::events::event::Event;
 use crate::core::types::identity::{Identity, Incarnation, NodeId, StorageId};
 use crate::core::types::quorum_status::QuorumStatus;
 use crate::core::types::time::{Moment, Now};
@@ -64,6 +65,12 @@ impl<R: Register> Quorum<R> {
             && self.cx.may_follow(epoch)
         {
             self.catchup.fetch(&mut self.cx, from);
+            if !self.cx.has_store
+                && self.cx.voting().is_some()
+                && let Some(newest) = self.newest_epoch()
+            {
+                self.cx.recovery.on_later_view(self.cx.now.boot, &self.cx.settings, newest, epoch);
+            }
         }
     }
 
@@ -86,6 +93,52 @@ impl<R: Register> Quorum<R> {
     /// The newest decision, for nodes that have the view before it.
     pub fn newest_decision(&self) -> Option<Message> {
         self.catchup.newest_decision()
+    }
+}
+
+/// Restored storage, and other histories.
+impl<R: Register> Quorum<R> {
+    /// When this process started, if it still listens for later views and decides nothing (R1).
+    pub(crate) fn listens_since(&self) -> Option<Duration> {
+        self.cx.recovery.listens_since()
+    }
+
+    /// Ends that early, because enough voters have been running for longer than this one.
+    pub fn stop_listening(&mut self) {
+        self.cx.recovery.stop_listening();
+    }
+
+    /// Whether this process has taken part in a decision.
+    pub(crate) fn has_voted(&self) -> bool {
+        self.cx.recovery.has_voted()
+    }
+
+    /// Takes over what belongs to the process from its previous incarnation.
+    pub(crate) fn inherit(&mut self, previous: &Self) {
+        self.cx.recovery = previous.cx.recovery.clone();
+        self.requests.set_configured_length(previous.requests.configured_length());
+    }
+
+    /// The hash of the stored view.
+    pub(crate) fn stored_hash(&self) -> u64 {
+        self.cx.hash
+    }
+
+    /// The hash that the view of this epoch has in this node's history, if that is still known.
+    pub(crate) fn hash_at(&self, epoch: Epoch) -> Option<u64> {
+        self.catchup.hash_at(&self.cx, epoch)
+    }
+
+    /// Whether this node's history has turned out to differ from that of most voters (R5).
+    pub(crate) fn is_diverged(&self) -> bool {
+        self.cx.diverged
+    }
+
+    /// Ends this node's leases, and its voting and vouching, for the rest of the incarnation.
+    pub(crate) fn set_diverged(&mut self) {
+        self.cx.diverged = true;
+        self.cx.emit(Event::OtherHistory { id: self.cx.identity.id.clone() });
+        self.vouchers.drop_received(&mut self.cx, &mut self.leases);
     }
 }
 
@@ -113,6 +166,7 @@ impl<R: Register> Quorum<R> {
     /// Records a local pause of `length`, which does not count as silence of other nodes (S8).
     pub fn handle_local_pause(&mut self, length: Duration) {
         self.eviction.on_local_pause(length);
+        self.cx.recovery.on_local_pause(length);
     }
 }
 
@@ -292,7 +346,7 @@ impl<R: Register> Quorum<R> {
     }
 
     /// Asks for another lease length. A voter proposes it only if its own settings allow that
-    /// length. No node changes the length on its own initiative.
+    /// length.
     ///
     /// # Errors
     ///
@@ -306,6 +360,11 @@ impl<R: Register> Quorum<R> {
             LeaseLength::clamped(length),
         );
         Ok(())
+    }
+
+    /// Raises the lease length to this one, once this node votes, unless it is as long already.
+    pub fn raise_lease_length(&mut self, length: LeaseLength) {
+        self.requests.set_configured_length(Some(length));
     }
 
     /// Asks for this cluster version ([`View::cluster_version`]). A voter proposes it only if it

@@ -24,6 +24,7 @@ impl<R: Register> Quorum<R> {
             self.register.stop_yielding();
         }
         if !may_decide
+            || !self.cx.recovery.may_decide()
             || !self.cx.hard_state.is_settled()
             || self.register.is_busy(self.cx.now.boot)
         {
@@ -74,6 +75,11 @@ impl<R: Register> Quorum<R> {
         }
         if let Some(step) = self.reconfig.next_delta(cx, observations, view).filter(applies) {
             return Some(step);
+        }
+        if let Some(raise) =
+            self.requests.next_raise(view, self.vouchers.quorum_status()).filter(applies)
+        {
+            return Some(raise);
         }
         let urgent =
             |cx: &Context| view.voter_config.next.is_some() || self.eviction.is_pending(cx, view);

@@ -9,6 +9,7 @@ use super::hard_state::HardState;
 use super::message::{Message, Recipient};
 use super::observations::Observations;
 use super::output::{Output, Outputs};
+use super::recovery::Recovery;
 use super::settings::Settings;
 use crate::core::context::rng::Rng;
 use crate::core::events::event::Event;
@@ -38,6 +39,7 @@ pub(super) struct Context {
     pub(super) outputs: Outputs,
     pub(super) rng: Rng,
     pub(super) exits: Exits,
+    pub(super) recovery: Recovery,
     /// The round trip to the most distant voter that this node trusts.
     pub(super) round_trip: Duration,
     /// When the latest write began, and how long the last completed one took.
@@ -51,6 +53,9 @@ pub(super) struct Context {
     /// Whether this node's cluster has turned out to duplicate another (I5). The node then neither
     /// votes nor vouches.
     pub(super) duplicate: bool,
+    /// Whether this node's history differs from that of most voters (R5). The node then stays at
+    /// its view, serves it to nobody, and neither votes, vouches nor holds a lease.
+    pub(super) diverged: bool,
     /// Whether this node decides views in a store.
     pub(super) has_store: bool,
 }
@@ -83,7 +88,7 @@ impl Context {
 
     /// The stored view, if this node votes under it.
     pub(super) fn voting(&self) -> Option<&Arc<View>> {
-        if self.hard_state.is_broken() || self.outdated || self.duplicate {
+        if self.hard_state.is_broken() || self.outdated || self.duplicate || self.diverged {
             return None;
         }
         let view = self.view()?;
@@ -92,8 +97,11 @@ impl Context {
         view.voter_config.votes(&self.identity.storage).then_some(view)
     }
 
-    /// The stored view, if this node votes under it and knows of no later one.
+    /// The stored view, if this node votes under it, knows of no later one, and expects none.
     pub(super) fn deciding(&self) -> Option<&Arc<View>> {
+        if !self.recovery.may_decide() {
+            return None;
+        }
         self.voting().filter(|view| self.hard_state.newest_epoch() == Some(view.epoch))
     }
 

@@ -51,6 +51,8 @@ impl<R: Register> Quorum<R> {
             {
                 cx.refused += 1;
             }
+            Message::Fetch { .. } | Message::Decided { .. } | Message::Snapshot { .. }
+                if cx.diverged => {}
             // Otherwise nodes that stop and start again could pass a dead cluster's view among
             // themselves for ever (K8).
             Message::Fetch { .. }

@@ -61,6 +61,8 @@ impl Quorum {
     /// released, as after a long pause.
     pub(crate) fn take_over(&mut self, handover: QuorumHandover) {
         let Some(view) = self.view().cloned() else { return };
+        // The stored view is no older than that of the previous process, so it was not restored.
+        self.cx.recovery.stop_listening();
         self.register.take_over(handover.round);
         self.vouchers.take_over(Vouched::import(handover.vouchers), &view);
         self.update_status();

@@ -16,6 +16,7 @@ use super::message::{Envelope, Message, Recipient};
 use super::observations::Observations;
 use super::output::{Output, Outputs};
 use super::reconfig::Reconfig;
+use super::recovery::Recovery;
 use super::register::Register;
 use super::settings::Settings;
 use super::store::StoreEngine;
@@ -85,11 +86,13 @@ impl<R: Register> Quorum<R> {
                 .view
                 .as_ref()
                 .is_some_and(|view| view.cluster_version() > Minor::CLUSTER_VERSION),
+            recovery: Recovery::new(now.boot, &settings, found.view.is_some()),
             hard_state: HardState::new(found, identity.storage != StorageId::default()),
             outputs: Outputs::default(),
             rng: Rng::new(rng_seed),
             exits: Exits::default(),
             duplicate: false,
+            diverged: false,
             has_store: false,
             round_trip: Duration::ZERO,
             write_began: now.boot,
@@ -154,6 +157,9 @@ impl<R: Register> Quorum<R> {
     /// opinion has changed.
     pub fn handle_timeout(&mut self, now: Now, observations: &dyn Observations) {
         self.advance(now);
+        if let Some(epoch) = self.cx.recovery.handle_timeout(now.boot, &self.cx.settings) {
+            self.cx.emit(Event::FetchAbandoned { epoch });
+        }
         self.vouchers.forget_expired(now.into());
         self.vouchers.note_entitlement(&self.cx, &self.leases);
         self.cx.update_round_trip(observations);

@@ -11,6 +11,7 @@
 //! | `bootstrap` | agreement on the initial voters | |
 //! | `catchup` | fetching and serving decisions and snapshots | |
 //! | `reconfig` | replacing voters through a joint configuration | |
+//! | `recovery` | listening after a restart, and waiting for announced views | |
 //! | `store` | deciding views in an external store, in place of `bootstrap` and the `Register` | |
 //! | `leases` | this node's leases and requests, and a voter's queue of requests | `catchup`, `reconfig` |
 //! | `vouchers` | vouchers given and received, and when a holder steps down | `leases` |
@@ -20,8 +21,8 @@
 //! takes the inputs. `dispatch` routes messages to them, `consensus` proposes the next view, and
 //! `adoption` brings a decided one into effect. `api` exposes the commands and queries.
 //!
-//! Comments cite the numbered rules (D, V, I, P, T, E, X) of `docs/design/protocol.md`, which also
-//! says why each is needed. The K rules are in `docs/design/store-protocol.md`.
+//! Comments cite the numbered rules (D, V, I, P, R, T, E, X) of `docs/design/protocol.md`, which
+//! also says why each is needed. The K rules are in `docs/design/store-protocol.md`.
 
 mod adoption;
 mod api;
@@ -42,6 +43,7 @@ mod message;
 mod observations;
 mod output;
 mod reconfig;
+mod recovery;
 mod register;
 mod settings;
 mod store;

@@ -40,6 +40,10 @@ pub struct Settings {
     /// How long a node must be deaf or isolated to count as silent: W. The lease length applies if
     /// it is longer.
     pub deaf_after: Duration,
+    /// How long a voter listens for later views after a restart, at most (R1).
+    pub listen_for: Duration,
+    /// How long a voter waits for an announced view while the fetch makes no progress (R2).
+    pub fetch_timeout: Duration,
 }
 
 impl Settings {

@@ -17,6 +17,8 @@ impl<R: Register> Quorum<R> {
     pub(crate) fn use_store(&mut self, mut engine: Box<StoreEngine>) {
         self.cx.hard_state = HardState::new(self.cx.hard_state.stored().clone(), false);
         self.cx.has_store = true;
+        // A vote ends with its process, so no voter has forgotten anything.
+        self.cx.recovery.stop_listening();
         engine.read_again();
         engine.run(&mut self.cx, false);
         self.store = Some(engine);

@@ -210,6 +210,8 @@ impl HealthSources<'_> {
         if *storage == cx.identity.storage {
             return if self.quorum.storage_failed() {
                 VoterCondition::DiskFailed
+            } else if self.quorum.is_diverged() {
+                VoterCondition::OtherHistory
             } else {
                 VoterCondition::Healthy
             };
@@ -225,6 +227,10 @@ impl HealthSources<'_> {
                 // With a store there are no disks: another storage id is another process.
                 return if has_store { VoterCondition::Silent } else { VoterCondition::DiskLost };
             }
+        }
+        let peer = self.detection.peers().get(key);
+        if self.quorum.is_diverged() || peer.is_some_and(|peer| peer.notes.history.differs()) {
+            return VoterCondition::OtherHistory;
         }
         let Some(slot) = self.membership.members.of(key) else { return VoterCondition::Silent };
         // A voter that has just stopped is still in touch, so the view must also have no verdict

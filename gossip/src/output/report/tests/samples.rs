@@ -304,6 +304,8 @@ pub(super) fn every_event() -> Vec<Event> {
         VotersAwaited { names: vec![id("n2")] },
         HistoryAwaited,
         DuplicateCluster { genesis: view.cluster_id },
+        OtherHistory { id: id("n2") },
+        FetchAbandoned { epoch },
         Outdated { id: id("n2"), reads: Minor::OURS },
         FoundersMissing { names: vec![id("n2")] },
         FoundersDiffer {

@@ -52,6 +52,8 @@ impl Leases {
             interval: Duration::ZERO,
             ballot_timeout: Duration::ZERO,
             answer_max: Duration::ZERO,
+            listen_for: Duration::ZERO,
+            fetch_timeout: Duration::MAX,
             deaf_after: Duration::MAX,
         }
     }

@@ -39,6 +39,8 @@ impl Epochs {
             // Requests must never be forgotten. The engine has a timeout of its own.
             ballot_timeout: NOW,
             answer_max: Duration::ZERO,
+            listen_for: Duration::ZERO,
+            fetch_timeout: Duration::MAX,
             deaf_after: Duration::MAX,
         };
         let identity = Identity {

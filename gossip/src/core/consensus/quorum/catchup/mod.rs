@@ -70,7 +70,7 @@ impl Decision {
 impl Catchup {
     /// Requests the missing views, unless this node has only just done so.
     pub(super) fn fetch(&mut self, cx: &mut Context, from: Recipient) {
-        if cx.now.boot >= self.not_before && !cx.outdated {
+        if cx.now.boot >= self.not_before && !cx.outdated && !cx.diverged {
             self.not_before = cx.now.boot + cx.settings.ballot_timeout / FETCHES_PER_TIMEOUT;
             cx.send(
                 from,
@@ -169,6 +169,9 @@ impl Catchup {
     ) -> Option<View> {
         if !self.snapshots.add_part(cx, header, at, part) {
             return None;
+        }
+        if let Some((_, received)) = self.snapshots.position() {
+            cx.recovery.on_part(cx.now.boot, &cx.settings, received);
         }
         let Some(Download { header: (epoch, hash, _), bytes, .. }) = self.snapshots.take_complete()
         else {
@@ -286,6 +289,15 @@ impl Catchup {
 
     pub(super) fn decision(&self, epoch: Epoch) -> Option<Message> {
         self.log.iter().rev().find(|entry| entry.epoch == epoch).map(Decision::message)
+    }
+
+    /// The hash of the view of this epoch, if it is the newest or the log has its successor.
+    pub(super) fn hash_at(&self, cx: &Context, epoch: Epoch) -> Option<u64> {
+        if cx.hard_state.newest_epoch() == Some(epoch) {
+            return Some(cx.newest_hash);
+        }
+        let next = self.log.iter().rev().find(|entry| entry.epoch == epoch.next());
+        next.map(|entry| entry.before)
     }
 
     /// The length of the log, and the size of the snapshots in bytes.

@@ -12,8 +12,8 @@ use crate::core::consensus::quorum::message::{Message, Recipient, RequestKind};
 use crate::core::consensus::quorum::observations::Observations;
 use crate::core::consensus::quorum::reconfig::Reconfig;
 use crate::core::types::identity::{Identity, NodeId};
-use crate::core::types::quorum_status::Denial;
-use crate::core::types::view::{Delta, Inapplicable, Setting, Subject, View};
+use crate::core::types::quorum_status::{Denial, QuorumStatus};
+use crate::core::types::view::{Delta, Inapplicable, LeaseLength, Setting, Subject, View};
 
 /// The maximum length of the queue. Beyond that a request is dropped, and its sender retries. There
 /// is room for a grant and a release of every lease that a view can hold. Each request scans the
@@ -35,6 +35,8 @@ pub(crate) struct RequestQueue {
     /// Until when a free lease is reserved for a node that has waited longer than all that have
     /// requested it again.
     reserved: Option<Duration>,
+    /// The lease length that this voter was started with, until one at least as long is in force.
+    configured_length: Option<LeaseLength>,
 }
 
 #[derive(Debug, Clone, Hash)]
@@ -249,6 +251,25 @@ impl RequestQueue {
         }
         self.held_back = None;
         true
+    }
+
+    pub(crate) fn configured_length(&self) -> Option<LeaseLength> {
+        self.configured_length
+    }
+
+    pub(crate) fn set_configured_length(&mut self, length: Option<LeaseLength>) {
+        self.configured_length = length;
+    }
+
+    /// The delta that raises the lease length to the configured one. It is no request, which could
+    /// be granted after a decision for a still longer length, and so lower it.
+    pub(crate) fn next_raise(&mut self, view: &View, status: QuorumStatus) -> Option<Delta> {
+        // Until this voter hears the others, its view may be out of date.
+        if status != QuorumStatus::InQuorum {
+            return None;
+        }
+        self.configured_length = self.configured_length.filter(|it| *it > view.lease_length);
+        Some(Delta::Set(Setting::LeaseLength(self.configured_length?)))
     }
 
     pub(crate) fn on_stored(&mut self, before: Option<&View>, view: &View, now: Duration) {

@@ -15,12 +15,18 @@ pub struct Vouching {
     until: BTreeMap<(NodeId, Incarnation, BootId), Moment>,
     /// A restart loses all entries, so every node counts as vouched for until this moment (V3).
     amnesty: Moment,
+    start: Moment,
 }
 
 impl Vouching {
     /// Starts at `start`. Vouchers given before the restart lasted at most `longest`.
     pub fn new(start: Moment, longest: Option<Duration>) -> Self {
-        Self { until: BTreeMap::new(), amnesty: start.plus(longest.unwrap_or_default()) }
+        Self { until: BTreeMap::new(), amnesty: start.plus(longest.unwrap_or_default()), start }
+    }
+
+    /// Allows for vouchers of this length from before the restart.
+    pub(crate) fn extend_amnesty(&mut self, length: Duration) {
+        self.amnesty = self.amnesty.latest(self.start.plus(length));
     }
 
     /// Vouches for an incarnation whose heartbeat was received at `receipt`, if the stored view

@@ -139,6 +139,7 @@ impl Vouchers {
         self.are_expected(leases)
             && self.status != QuorumStatus::Evicted
             && !cx.duplicate
+            && !cx.diverged
             && cx.view().is_some_and(|view| view.is_good(&cx.identity.id, cx.identity.incarnation))
     }
 
@@ -181,7 +182,11 @@ impl Vouchers {
         let view = cx.view()?;
         // A voter whose storage has failed could forget a suspension (V2). A process that has ended
         // gets no more vouchers (X3).
-        if cx.hard_state.is_broken() || cx.duplicate || cx.exits.freed_at(to).is_some() {
+        if cx.hard_state.is_broken()
+            || cx.duplicate
+            || cx.diverged
+            || cx.exits.freed_at(to).is_some()
+        {
             return None;
         }
         let given = self.given.vouch(view, &cx.identity.storage, to, receipt);
@@ -228,6 +233,14 @@ impl Vouchers {
 
     pub(super) fn on_learned(&mut self, cx: &Context, view: &View) {
         self.lifecycle.on_learned(&cx.identity, view);
+        // This voter may have vouched under this view before it was restored from a backup (R3).
+        let is_forgettable = !cx.has_store && !cx.recovery.has_voted();
+        if is_forgettable
+            && view.voter_config.vouches(&cx.identity.storage)
+            && !mutant!(KeepsShortAmnesty)
+        {
+            self.given.extend_amnesty(view.lease_length.get());
+        }
     }
 
     pub(super) fn on_stored(&mut self, cx: &Context, before: Option<&View>, view: &View) {

@@ -72,6 +72,10 @@ impl Vouchers {
         if self.lifecycle.is_below_low_water_mark() {
             return QuorumStatus::Unvoted;
         }
+        // The vouchers would be about another history than this node's (R5).
+        if cx.diverged && !self.lifecycle.has_ended() {
+            return QuorumStatus::Unvoted;
+        }
         if self.lifecycle.has_ended() {
             return QuorumStatus::Evicted;
         }

@@ -10,7 +10,7 @@ mod isolation;
 mod jitter;
 mod judgement;
 mod losses;
-mod notes;
+pub(crate) mod notes;
 pub(super) mod probe_rounds;
 mod rate;
 pub(super) mod refusals;

@@ -10,6 +10,8 @@ use crate::core::types::view::Epoch;
 pub(crate) struct Notes {
     /// For the dissemination of views.
     pub(crate) views: Views,
+    /// For the rules on restored voters.
+    pub(crate) history: History,
     /// For membership.
     pub(crate) surveys: Surveys,
     /// For the clock offsets.
@@ -50,6 +52,61 @@ impl Views {
 
     pub(crate) fn make_child(&mut self, until: Duration) {
         self.child_until = until;
+    }
+}
+
+/// How a peer's views compare with this node's.
+#[derive(Debug, Clone, Default)]
+pub(crate) struct History {
+    comparison: Comparison,
+    /// Whether the peer says that the histories differ.
+    is_disputed: bool,
+    /// Whether the peer has been running for longer than this process.
+    is_older: bool,
+    is_reported: bool,
+}
+
+/// What this node has found out about a peer's history.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Default)]
+pub(crate) enum Comparison {
+    #[default]
+    Unknown,
+    /// Both have the same view of this epoch.
+    Same(Epoch),
+    /// Since this time, the peer has offered a view that most voters seem never to have decided.
+    Doubtful(Duration),
+    Different,
+}
+
+impl History {
+    pub(crate) fn comparison(&self) -> Comparison {
+        self.comparison
+    }
+
+    /// Whether either of the two nodes has found that their histories differ.
+    pub(crate) fn differs(&self) -> bool {
+        self.comparison == Comparison::Different || self.is_disputed
+    }
+
+    pub(crate) fn is_older(&self) -> bool {
+        self.is_older
+    }
+
+    pub(crate) fn note_comparison(&mut self, comparison: Comparison) {
+        self.comparison = comparison;
+    }
+
+    pub(crate) fn note_disputed(&mut self, is_disputed: bool) {
+        self.is_disputed = is_disputed;
+    }
+
+    pub(crate) fn note_older(&mut self) {
+        self.is_older = true;
+    }
+
+    /// Returns whether the difference has yet to be reported.
+    pub(crate) fn note_reported(&mut self) -> bool {
+        !std::mem::replace(&mut self.is_reported, true)
     }
 }
 
