@@ -257,10 +257,10 @@ impl Builder {
     /// The node creates the directory if necessary and locks it while it runs. Give each node its
     /// own, on a local file system.
     ///
-    /// A node without a data directory can vote only if it has an external store. Such a node uses
-    /// the wall clock time in milliseconds as its incarnation number. If that clock goes back
-    /// across a restart, the node learns its last number from the other members and picks a higher
-    /// one.
+    /// A node without a data directory can vote only if it has an external store. Without a
+    /// directory, or with a new one, the incarnation number is the wall clock time in milliseconds.
+    /// If that clock goes back across a restart, the node learns its last number from the other
+    /// members and picks a higher one.
     pub fn data_dir(mut self, dir: impl Into<PathBuf>) -> Self {
         self.data_dir = Some(dir.into());
         self
@@ -288,9 +288,8 @@ impl Builder {
     /// This is also how long a node must be silent before the voters declare it dead, so it matters
     /// even if you use no leases. See [`ConfigBuilder::lease`].
     ///
-    /// **The setting counts only at the bootstrap.** From then on the cluster remembers its lease
-    /// length, and only [`Node::change_lease_length`](crate::Node::change_lease_length) changes it.
-    /// A node that is started with another length logs a warning, and uses the cluster's.
+    /// The cluster remembers its lease length. A voter that starts with a longer setting raises it,
+    /// but only [`Node::change_lease_length`](crate::Node::change_lease_length) lowers it.
     pub fn lease(mut self, length: Duration) -> Self {
         self.config = self.config.lease(length);
         self

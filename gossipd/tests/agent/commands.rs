@@ -33,7 +33,8 @@ fn three_agents_are_asked_changed_and_left() {
     assert_eq!(names(&found), ["n2"]);
     assert_eq!(names(&n1.json(&["members"])), ["n1", "n2", "n3"]);
     n1.until(&["members"], "n3    alive    nobody");
-    n1.until(&["why", "n2"], "n2 is alive, incarnation 1, at 127.0.0.1:");
+    let incarnation = &n2.get("/v1/self")["incarnation"];
+    n1.until(&["why", "n2"], &format!("n2 is alive, incarnation {incarnation}, at 127.0.0.1:"));
     n1.until(&["voters"], "all voters are well\n");
     assert_eq!(n1.run(&["why", "n4"]).status.code(), Some(1));
 
@@ -55,7 +56,7 @@ fn three_agents_are_asked_changed_and_left() {
     assert!(n3.process.0.wait().expect("it ends").success());
     n1.ask(&["wait", "gone", "n3", "--timeout", "60s"]);
     // Its leave message may arrive before the decision.
-    assert!(lines.any(|line| line.contains("n3, incarnation 1: left (view")));
+    assert!(lines.any(|line| line.contains("n3, incarnation ") && line.contains(": left (view")));
     assert!(n1.ask(&["why", "n3"]).starts_with("n3 is left, as the voters have decided in view"));
     let pid = n1.process.pid();
     rustix::process::kill_process(pid, rustix::process::Signal::HUP).expect("it runs");

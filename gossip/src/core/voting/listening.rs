@@ -6,6 +6,11 @@ use super::{Surroundings, Voting};
 use crate::wire::Heartbeat;
 
 impl Voting {
+    #[cfg(test)]
+    pub(crate) fn stop_listening(&mut self) {
+        self.quorum.stop_listening();
+    }
+
     /// Notes whether the sender of a heartbeat has been running for longer than this process.
     pub(super) fn note_uptime(&mut self, env: &mut Surroundings<'_>, at: usize, beat: &Heartbeat) {
         let (Some(started), Some(view)) = (self.quorum.listens_since(), self.view()) else {

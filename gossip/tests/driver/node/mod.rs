@@ -77,8 +77,9 @@ async fn a_crash_is_suspected_by_all_and_a_restart_from_the_same_disk_is_trusted
     let three = || builder(&network, "three", &[one.addr()]).data_dir("data");
     let first = three().start().await.expect("starts");
     let (mut at_one, mut at_two) = (one.events(), two.events());
-    assert_eq!(joined(&mut at_one, "three").await.get(), 1);
-    assert_eq!(joined(&mut at_two, "three").await.get(), 1);
+    let incarnation = first.identity().await.expect("runs").incarnation;
+    assert_eq!(joined(&mut at_one, "three").await, incarnation);
+    assert_eq!(joined(&mut at_two, "three").await, incarnation);
     let other_port = || three().bind((first.addr().ip(), PORT + 1).into());
     let twice = other_port().start().await;
     assert!(matches!(twice, Err(StartError::Storage(_))), "locked while it runs");
@@ -92,26 +93,26 @@ async fn a_crash_is_suspected_by_all_and_a_restart_from_the_same_disk_is_trusted
     assert!(stopped.elapsed() < 10 * INTERVAL, "{:?}", stopped.elapsed());
 
     let second = other_port().start().await.expect("starts again");
-    assert_eq!(second.identity().await.expect("runs").incarnation.get(), 2);
-    assert_eq!(joined(&mut at_one, "three").await.get(), 2);
-    assert_eq!(joined(&mut at_two, "three").await.get(), 2);
+    assert_eq!(second.identity().await.expect("runs").incarnation, incarnation.next());
+    assert_eq!(joined(&mut at_one, "three").await, incarnation.next());
+    assert_eq!(joined(&mut at_two, "three").await, incarnation.next());
 }
 
 #[tokio::test(start_paused = true)]
-async fn a_node_that_lost_its_disk_rises_above_what_others_remember() {
+async fn a_node_whose_clock_is_behind_rises_above_what_others_remember() {
     let network = network();
     let one = start(&network, "one", &[]).await;
     let mut events = one.events();
-    // Without a disk, the incarnation comes from the wall clock, and is far above the first start
-    // of a new disk.
     let two = start(&network, "two", &[one.addr()]).await;
     let high = joined(&mut events, "two").await;
     two.leave().await.expect("leaves");
 
+    let host = network.host("two");
+    host.set_wall_clock(host.wall_clock() - std::time::Duration::from_secs(3600));
     let back =
         builder(&network, "two", &[one.addr()]).data_dir("data").start().await.expect("starts");
     let mut own = back.events();
-    assert_eq!(started(&mut own).await.get(), 1, "a new disk");
+    assert!(started(&mut own).await < high, "a new disk");
     event(&mut own, "a refusal", |e| matches!(e, Event::Refused { .. }).then_some(())).await;
     assert!(
         started(&mut own).await > high,

@@ -3,6 +3,7 @@
 use std::time::Duration;
 
 use gossip::Node;
+use gossip::store::{INITIAL_RECORD, Store as _};
 use gossip::testing::{Host, Network, Outcome};
 use tokio::time::sleep;
 
@@ -71,5 +72,6 @@ async fn only_an_explicit_longer_setting_changes_the_lease_length() -> Outcome {
 #[tokio::test(start_paused = true)]
 async fn a_longer_setting_raises_the_lease_length_with_a_store_too() -> Outcome {
     let network = Network::new(1);
+    network.store().swap(None, INITIAL_RECORD.as_bytes()).await?;
     check_lease_lengths(|host| host.builder().store(network.store()), &network).await
 }

@@ -108,9 +108,10 @@ async fn a_restart_runs_the_program_again_with_or_without_the_disk() {
     let second = identities.recv().await.expect("it starts");
     assert_eq!((second.storage, second.incarnation), (first.storage, first.incarnation.next()));
 
+    sleep(SECOND).await;
     host.restart_with_empty_disk();
     let third = identities.recv().await.expect("it starts");
-    assert!(third.storage != first.storage && third.incarnation == first.incarnation);
+    assert!(third.storage != first.storage && third.incarnation > second.incarnation);
 }
 
 #[tokio::test(start_paused = true)]

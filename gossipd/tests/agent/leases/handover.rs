@@ -84,11 +84,12 @@ async fn a_handover_that_is_damaged_or_not_private_is_ignored_and_without_leases
         let mut agent = Agent::only_voter("30s").await;
         let file = agent.socket.with_added_extension("handover");
         let (_, _held) = ask(&agent.socket, "POST /v1/leases/db?id=me");
+        let before = agent.get("/v1/self")["incarnation"].as_u64().expect("a number");
         signal(agent.process.pid(), Signal::USR2);
         assert_eq!(agent.process.end().await, Some(0));
         fault(&file);
         agent.start_again().await;
-        assert_eq!(read(&agent.socket, "GET /v1/self").1["incarnation"], 2);
+        assert_eq!(read(&agent.socket, "GET /v1/self").1["incarnation"], before + 1);
         assert_eq!(read(&agent.socket, "PUT /v1/leases/db?id=me").0, 404);
 
         signal(agent.process.pid(), Signal::USR2);

@@ -83,6 +83,7 @@ impl Voter {
         assert!(subjects.insert(identity(Self::SUBJECT).id, Incarnation::FIRST));
         let view = founders(3).after(&Delta::Suspend(subjects)).expect("applicable");
         let mut node = voter(View::clone(&view));
+        node.voting.stop_listening();
         (2..=4).for_each(|number| introduce(&mut node, number));
         Self { cluster: Cluster::new(Unheard::default(), [node]), view: View::clone(&view) }
     }
