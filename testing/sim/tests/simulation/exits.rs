@@ -126,8 +126,12 @@ fn voters_that_have_just_restarted_free_the_lease_but_do_not_evict() {
             Fault::Crash { host, disk: true },
         )
     });
-    let times = measure(&scenario, 3, Duration::from_secs(10));
-    assert!(times.granted < 300 * MS && times.dead > 4 * SECOND, "{times:?}");
+    // The usual 60 ms, a ballot timeout, and the phase of a timer that runs once an interval.
+    let limit = (60 + 200 + 100) * MS;
+    for seed in 0..20 {
+        let times = measure(&Scenario { seed, ..scenario.clone() }, 3, Duration::from_secs(10));
+        assert!(times.granted < limit && times.dead > 4 * SECOND, "seed {seed}: {times:?}");
+    }
 }
 
 #[test]

@@ -57,7 +57,7 @@ impl<R: Register + Hash> Quorum<R> {
         cx.outputs.hash_state(cx.hard_state.written_version(), into);
         self.vouchers.hash_state(cx, into);
         cx.exits.hash_state(into);
-        cx.recovery.hash_state(&cx.settings, into);
+        cx.recovery.hash_state(into);
         self.bootstrap.hash_state(into);
         self.eviction.hash_state(cx.now.boot, into);
         self.requests.hash_state(into);

@@ -38,12 +38,13 @@ struct Awaited {
 
 impl Recovery {
     /// A node without a stored view has taken part in no decision, and so does not listen.
+    /// Without a listening time, the voter assumes that its storage is never restored.
     pub(super) fn new(now: Duration, settings: &Settings, has_view: bool) -> Self {
         let listens = has_view && !settings.listen_for.is_zero() && !mutant!(SkipsListening);
         Self {
             started: now,
             listens_until: listens.then(|| now.saturating_add(settings.listen_for)),
-            has_voted: false,
+            has_voted: settings.listen_for.is_zero(),
             awaited: None,
             paused_until: Duration::ZERO,
         }
@@ -126,10 +127,8 @@ impl Recovery {
         Some(abandoned.epoch)
     }
 
-    pub(super) fn hash_state(&self, settings: &Settings, into: &mut impl Hasher) {
-        // Only a model of restored voters listens, and only there are views announced.
-        let has_voted = self.has_voted && !settings.listen_for.is_zero();
+    pub(super) fn hash_state(&self, into: &mut impl Hasher) {
         let awaited = self.awaited.map(|awaited| awaited.epoch);
-        (self.listens_until.is_some(), has_voted, awaited).hash(into);
+        (self.listens_until.is_some(), self.has_voted, awaited).hash(into);
     }
 }
