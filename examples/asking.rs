@@ -19,7 +19,7 @@ fn main() -> Result<(), ConfigError> {
         "heartbeat every   suspected after: no probes   with probes   probes per 100 heartbeats"
     );
     for interval in [100 * MS, 1_000 * MS] {
-        let mut detector = ProbingDetector::new(Config::new(interval), 10 * MS)?;
+        let mut detector = ProbingDetector::new(Config::unbounded(interval), 10 * MS)?;
         let (mut sample, mut probes, heartbeats) = (0.0_f64, 0, 50_000);
         // One datagram in fifty is lost.
         let mut arrives = || {

@@ -53,7 +53,7 @@ fn report(kind: &str, traces: &[Trace]) -> anyhow::Result<()> {
     let (mut detectors, mut later_heartbeats) = (0, 0);
     for trace in traces {
         let arrivals = Replay::new(trace, 1, 0)?.arrivals;
-        let config = Config::new(Duration::from_nanos(trace.interval_ns()));
+        let config = Config::unbounded(Duration::from_nanos(trace.interval_ns()));
         let mut events = THRESHOLDS.map(|_| BTreeSet::new());
         for run in arrivals.windows(FIRST_HEARTBEATS + 1).step_by(START_EVERY) {
             detectors += 1;

@@ -79,6 +79,14 @@ pub(crate) struct Failure {
 }
 
 impl Endpoint {
+    /// Whether the server is on this host.
+    pub(crate) fn is_loopback(&self) -> bool {
+        match &self.name {
+            ServerName::IpAddress(ip) => std::net::IpAddr::from(*ip).is_loopback(),
+            _ => self.authority.host().eq_ignore_ascii_case("localhost"),
+        }
+    }
+
     /// Parses `HOST:PORT`.
     pub(crate) fn new(address: &str, hint: &'static str) -> Result<Self, SetupError> {
         let parse = || {

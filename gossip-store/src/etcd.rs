@@ -70,6 +70,8 @@ pub struct Etcd {
     /// The user's name and password file.
     user: Option<(String, PathBuf)>,
     login: Login,
+    /// Whether the password may be sent to other hosts without TLS.
+    is_insecure: bool,
     /// How long one call may take, and how long one of several endpoints may take within it.
     timeout: Duration,
     endpoint_timeouts: EndpointTimeouts,
@@ -150,6 +152,7 @@ impl Etcd {
             tls: None,
             user: None,
             login: Login::NotNeeded,
+            is_insecure: false,
             timeout: call_timeout(REQUEST_TIMEOUT),
             endpoint_timeouts: EndpointTimeouts::default(),
         })
@@ -165,12 +168,20 @@ impl Etcd {
         Ok(Self { tls: Some(tls), ..self })
     }
 
+    /// Allows [`with_user`](Self::with_user) to send a password to other hosts without TLS.
+    #[must_use]
+    pub fn insecure(self, allowed: bool) -> Self {
+        Self { is_insecure: allowed, ..self }
+    }
+
     /// Authenticates as this user whenever etcd asks for it. The password is read again each time,
-    /// so it may rotate. Without TLS it is sent in the clear.
+    /// so it may rotate. Unless all endpoints are on loopback, call [`with_tls`](Self::with_tls) or
+    /// [`insecure`](Self::insecure) first.
     ///
     /// # Errors
     ///
-    /// The name is empty, or the file cannot be read.
+    /// The name is empty or has a colon, the file cannot be read, or the password would cross the
+    /// network in the clear.
     pub fn with_user(
         self,
         name: &str,
@@ -178,6 +189,21 @@ impl Etcd {
     ) -> Result<Self, SetupError> {
         if name.is_empty() {
             return Err(SetupError("the name of etcd's user is empty".to_owned()));
+        }
+        // The message does not repeat the name, since the rest of it may be a password.
+        if name.contains(':') {
+            return Err(SetupError(
+                "the name of etcd's user has a colon: give only the name, and put the password in its file".to_owned(),
+            ));
+        }
+        if let Some(remote) = self.endpoints.iter().find(|endpoint| !endpoint.is_loopback())
+            && self.tls.is_none()
+            && !self.is_insecure
+        {
+            return Err(SetupError(format!(
+                "etcd's password would be sent to {remote} in the clear: turn on TLS first (with_tls, --etcd-ca), \
+                 or allow that (insecure, --insecure)"
+            )));
         }
         let password_file = password_file.into();
         file::read("the password", &password_file)?;

@@ -63,6 +63,20 @@ pub enum MetadataError {
     /// The keys are unsorted or duplicated. This occurs only in metadata received from the network.
     #[error("metadata keys must be sorted and unique")]
     Order,
+    /// A running node keeps some room for its status, so that a drain never fails.
+    #[error(
+        "the metadata is full, because a running node keeps {} entries and {} bytes free for its status: remove an entry, or use the key/value state",
+        crate::Metadata::RESERVED_COUNT,
+        crate::Metadata::RESERVED_LEN
+    )]
+    Reserved,
+}
+
+impl MetadataError {
+    /// Whether the entry is valid, and only the others leave no room for it.
+    pub(crate) fn is_lack_of_room(&self) -> bool {
+        matches!(self, Self::Count | Self::Total { .. })
+    }
 }
 
 /// A configuration that [`ConfigBuilder::build`](crate::ConfigBuilder::build) rejected, or a lease
@@ -73,6 +87,16 @@ pub enum ConfigError {
     /// The cluster name is invalid.
     #[error("cluster: {0}")]
     Cluster(#[from] IdError),
+    /// The node's builder and the settings that it was given name different clusters.
+    #[error(
+        "cluster: the node is built for {given:?}, but its settings say {configured:?}: make them equal"
+    )]
+    TwoClusters {
+        /// The name that was passed to `Node::builder`.
+        given: String,
+        /// The name in the settings.
+        configured: String,
+    },
     /// A voter's name is invalid.
     #[error("voters: {0}")]
     Voter(#[source] IdError),

@@ -46,7 +46,8 @@
 //!
 //! The library logs through `tracing`. Install a subscriber, such as `tracing_subscriber::fmt`, so
 //! that you see its warnings. For example, a node with a wrong seed address starts without an error
-//! and runs alone, and a warning in the log tells you why.
+//! and runs alone, and a warning in the log tells you why. The subscriber is called on a separate
+//! thread, so a log that blocks cannot stop a node.
 //!
 //! # Suspicion levels and verdicts
 //!
@@ -201,6 +202,9 @@ mod handle;
 mod hash;
 mod input_error;
 pub mod lease;
+#[cfg(feature = "tokio")]
+#[doc(hidden)]
+pub mod log;
 pub mod member;
 pub mod metrics;
 mod output;

@@ -133,4 +133,4 @@ pub use crate::handle::ChangeStream;
 #[cfg(feature = "tokio")]
 pub use crate::handle::{Changes, PoolBuilder};
 #[cfg(feature = "tower")]
-pub use crate::handle::{Discover, Endpoint, Reconnecting};
+pub use crate::handle::{Discover, Endpoint};

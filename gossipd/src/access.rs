@@ -32,9 +32,9 @@ pub(crate) enum Caller {
 enum Permission {
     /// Ask for health and metrics.
     Probe,
-    /// Read anything.
+    /// Read anything but the keys and values of the state.
     Read,
-    /// Set metadata and state, and hold leases.
+    /// Set metadata, read and write state, and hold leases.
     Use,
     /// Change the cluster: voters, the length of leases. Make this member leave or pause.
     Manage,
@@ -72,8 +72,8 @@ impl Caller {
                  agent's host"
             }
             Self::Loopback => {
-                "this address is for reading only: use the agent's Unix socket, or the commands of \
-                 gossipd"
+                "this address is for reading only, and not for the values of the state: use the \
+                 agent's Unix socket, or the commands of gossipd"
             }
             Self::Owner | Self::Group => "only root and the agent's own user may do this: use sudo",
         };
@@ -133,7 +133,7 @@ permissions! {
     ToProbe: Permission::Probe,
     /// The agent, for reading.
     ToRead: Permission::Read,
-    /// The agent, for setting metadata and state, and holding leases.
+    /// The agent, for setting metadata, reading and writing state, and holding leases.
     ToUse: Permission::Use,
     /// The agent, for changing the cluster.
     ToManage: Permission::Manage,

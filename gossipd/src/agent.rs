@@ -6,6 +6,7 @@ use std::sync::Arc;
 use std::time::{Duration, Instant};
 
 use gossip::error::{NodeError, Stopped};
+use gossip::log;
 use gossip::pool::{Exclusion, HOLD_DEFAULT};
 use gossip::{Node, NodeId, Pool};
 use tokio::sync::{Mutex, OnceCell, watch};
@@ -13,8 +14,9 @@ use tokio::sync::{Mutex, OnceCell, watch};
 use crate::answer::Problem;
 use crate::client_leases::ClientLeases;
 use crate::event_log::EventLog;
+use crate::joining::{Joining, Start};
 use crate::liveness::Liveness;
-use crate::metadata::OwnMetadata;
+use crate::metadata::{Inherited, OwnMetadata};
 use crate::settings::Settings;
 use crate::task::spawn;
 
@@ -28,6 +30,7 @@ pub(crate) struct Agent(Arc<Parts>);
 struct Parts {
     node: Node,
     event_log: EventLog,
+    joining: Joining,
     settings: Settings,
     /// The seeds that have replaced those of the settings, if any.
     seeds: Mutex<Option<Vec<String>>>,
@@ -46,9 +49,11 @@ impl Agent {
         settings: Settings,
         metadata: OwnMetadata,
         pool_hold: Option<Duration>,
+        start: Start,
     ) -> Self {
         let agent = Self(Arc::new(Parts {
             event_log: EventLog::follow(&node),
+            joining: Joining::follow(&node, start),
             node,
             settings,
             seeds: Mutex::default(),
@@ -65,7 +70,7 @@ impl Agent {
         let parts = agent.0.clone();
         spawn(async move {
             if let Err(problem) = parts.metadata.store().await {
-                tracing::warn!(target: "gossipd", "{}", problem.message);
+                log::defer(move || tracing::warn!(target: "gossipd", "{}", problem.message));
             }
         });
         agent
@@ -74,6 +79,21 @@ impl Agent {
     /// The member itself. It runs on its own thread, so requests cannot delay its heartbeats.
     pub(crate) fn node(&self) -> &Node {
         &self.0.node
+    }
+
+    /// Whether the member has caught up with the cluster since it was started.
+    pub(crate) async fn has_joined(&self) -> Result<bool, Stopped> {
+        self.0.joining.is_over(self.node()).await
+    }
+
+    /// Fails until then, because the member would seem to be the only one.
+    pub(crate) async fn require_joined(&self) -> Result<(), Problem> {
+        if self.has_joined().await? { Ok(()) } else { Err(Problem::joining()) }
+    }
+
+    /// What the next agent needs to publish the same metadata.
+    pub(crate) async fn metadata_for_handover(&self) -> Inherited {
+        self.0.metadata.for_handover().await
     }
 
     /// The latest events.

@@ -75,9 +75,15 @@ impl Problem {
         Self::new(StatusCode::SERVICE_UNAVAILABLE, "joining", message)
     }
 
-    /// Whether the agent has not started yet, or is about to end.
+    pub(crate) fn isolated() -> Self {
+        let message = "this member cannot reach a majority of the voters, so it does not know who \
+                       holds a lease: ask on another host, or run `gossipd doctor`";
+        Self::new(StatusCode::SERVICE_UNAVAILABLE, "isolated", message)
+    }
+
+    /// Whether the agent has not started yet, is cut off, or is about to end.
     pub(crate) fn is_temporary(&self) -> bool {
-        ["starting", "joining", "leaving", "stopped", "connections", "streams"]
+        ["starting", "joining", "isolated", "leaving", "stopped", "connections", "streams"]
             .contains(&&*self.error)
     }
 

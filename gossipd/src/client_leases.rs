@@ -17,6 +17,7 @@ use gossip::Node;
 use gossip::error::Stopped;
 use gossip::exit::{ExternalWork, Handover};
 use gossip::lease::LeaseName;
+use gossip::log;
 use tokio::sync::{Notify, OwnedMutexGuard, watch};
 use tokio::time::{sleep, timeout};
 
@@ -177,8 +178,11 @@ impl ClientLeases {
                 return;
             }
             for held in &leases {
-                tracing::info!(lease = %held.name(), "this agent leaves once the holder of the \
-                    lease has finished");
+                let lease = held.name().clone();
+                log::defer(move || {
+                    tracing::info!(%lease, "this agent leaves once the holder of the \
+                    lease has finished")
+                });
                 held.recall();
             }
             for held in &leases {
@@ -248,8 +252,11 @@ impl ClientLeases {
         // If the node has stopped, there are no leases.
         for lease in node.inherited_leases().await.unwrap_or_default() {
             let (name, slot) = (lease.name().clone(), self.slot(lease.name()));
-            tracing::info!(lease = %name, token = %lease.token(), "this agent has taken over the \
-                lease");
+            let (inherited, token) = (name.clone(), lease.token());
+            log::defer(move || {
+                tracing::info!(lease = %inherited, %token, "this agent has taken over the \
+                lease")
+            });
             let holder = holders.iter().find(|holder| holder.lease == name);
             let watchdog = holder.and_then(|holder| holder.watchdog(Moment::now()));
             let turn = slot.turn.clone().lock_owned().await;

@@ -8,7 +8,7 @@ use std::time::{Instant, SystemTime, UNIX_EPOCH};
 
 use axum::body::Bytes;
 use gossip::report::{Line, Report};
-use gossip::{Event, Node, NodeId};
+use gossip::{Node, NodeId};
 use tokio::sync::watch;
 
 use crate::answer::{EventId, EventRecord};
@@ -93,7 +93,6 @@ impl EventLog {
     async fn append_all(self, node: Node) {
         let (started, mut events) = (Instant::now(), node.events());
         while let Some(event) = events.next().await {
-            log(&event);
             if let Ok(Some(report)) = node.report(&event).await {
                 self.append(Line::new(started.elapsed(), report), event.to_string());
             }
@@ -189,28 +188,6 @@ impl Reader {
         let entry = kept.entries.get(usize::try_from(next - oldest.number).ok()?)?.clone();
         self.next += 1;
         Some(Read::Event(entry))
-    }
-}
-
-/// Logs an event, at the level `info` if it matters to an operator. The library logs its own
-/// warnings.
-fn log(event: &Event) {
-    let quiet = match event {
-        Event::Opinion { .. }
-        | Event::SuspicionReason { .. }
-        | Event::Unobserved { .. }
-        | Event::Updated { .. }
-        | Event::MetadataChanged { .. } => true,
-        Event::Told { .. } | Event::View { .. } | Event::Votes { .. } => true,
-        Event::Verdict { verdict, .. } => {
-            matches!(verdict, gossip::Verdict::Alive | gossip::Verdict::Undecided)
-        }
-        _ => false,
-    };
-    if quiet {
-        tracing::debug!(target: "gossipd", "{event}");
-    } else {
-        tracing::info!(target: "gossipd", "{event}");
     }
 }
 

@@ -43,6 +43,12 @@ pub(crate) enum Failure {
         "the agent at {} did not answer in time: it may be stopped or overloaded", socket.display()
     )]
     NoAnswer { socket: PathBuf },
+    /// The agent has ended a stream, because it stops.
+    #[error("the agent has stopped: start this command again when the next one runs")]
+    AgentStopped,
+    /// The agent has joined its cluster, and knows no such node.
+    #[error("the cluster knows no node called {0:?}: check the name with `gossipd members`")]
+    UnknownNode(String),
     /// The given time has run out.
     #[error("{0}")]
     Late(String),
@@ -79,7 +85,8 @@ impl Failure {
             message = format!("{message}: {error}");
             source = error.source();
         }
-        eprintln!("error: {}", crate::escape::plain(&message));
+        // Behind the last lines of the log, and without waiting long for a reader that has stalled.
+        gossip::log::defer(move || note!("error: {}", crate::escape::plain(&message)));
     }
 
     /// The exit status, as the manual lists them. "Could not ask" (69) is never reported as "no"
@@ -95,7 +102,9 @@ impl Failure {
             Self::NoAgent { .. }
             | Self::NoAccess { .. }
             | Self::Disconnected { .. }
-            | Self::NoAnswer { .. } => 69,
+            | Self::NoAnswer { .. }
+            | Self::AgentStopped => 69,
+            Self::UnknownNode(_) => 68,
             Self::Late(_) => 75,
         })
     }

@@ -6,13 +6,21 @@
 //! | options of `run`, and their variables | `args`, `settings` |
 //! | a command | `cli`; `command`, a file each; `client` calls the agent, `print` writes for people |
 //! | what the agent answers | `http`, a file for each group of routes; `answer` has the JSON that both sides share |
-//! | what is logged, and how often | `event_log`, `log` |
+//! | the stored events, and the log | `event_log`, `log` |
 //! | who may do what | `access` |
 //! | leases: their commands, and what the agent does for them | `guard`, `client_leases`, `cgroup` |
 //! | how the process starts and ends | `run`, `socket`, `systemd`, `signals` |
 //!
 //! `lease hold`, `handover`, `notify-exit` and `wrap` need Linux. The rest also compiles for macOS.
 //! On Windows the program only says so.
+
+/// Like `eprintln!`, but it does not panic if standard error is closed.
+#[cfg(unix)]
+macro_rules! note {
+    ($($text:tt)*) => {
+        _ = std::io::Write::write_all(&mut std::io::stderr(), (format!($($text)*) + "\n").as_bytes())
+    };
+}
 
 #[cfg(unix)]
 mod access;
@@ -46,6 +54,8 @@ mod failure;
 mod guard;
 #[cfg(unix)]
 mod http;
+#[cfg(unix)]
+mod joining;
 #[cfg(unix)]
 mod liveness;
 #[cfg(unix)]
@@ -98,11 +108,10 @@ fn main() -> ExitCode {
     };
     let settings =
         matches.subcommand().map(|(_, matches)| Settings::read(matches)).unwrap_or_default();
-    match cli::dispatch(args, settings) {
-        Ok(status) => status,
-        Err(failure) => {
-            failure.tell();
-            failure.status()
-        }
-    }
+    let status = cli::dispatch(args, settings).unwrap_or_else(|failure| {
+        failure.tell();
+        failure.status()
+    });
+    gossip::log::flush_blocking();
+    status
 }

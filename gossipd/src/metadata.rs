@@ -5,15 +5,19 @@
 //! a member has become ready is not stored: after a restart with `--not-ready`, its application may
 //! be starting too. A readiness with a time limit is stored as its end, *not ready*, because the
 //! limit does not survive a restart.
+//!
+//! A handover passes on all changes, also those, and needs no data directory.
 
 use std::collections::BTreeMap;
 use std::fs::{self, File};
 use std::io::{self, ErrorKind, Write as _};
 use std::path::{Path, PathBuf};
 use std::sync::Arc;
-use std::time::Duration;
+use std::time::{Duration, SystemTime};
 
 use axum::http::StatusCode;
+use gossip::error::NodeError;
+use gossip::log;
 use gossip::{Metadata, Node};
 use serde::{Deserialize, Serialize};
 use tokio::sync::{Mutex, oneshot};
@@ -34,37 +38,65 @@ struct Change {
     option: Option<String>,
 }
 
+/// What an agent passes to the next one at a handover.
+#[derive(Debug, Clone, Default, Serialize, Deserialize)]
+pub(crate) struct Inherited {
+    changes: Changes,
+    /// When a readiness with a time limit ends.
+    ready_until: Option<SystemTime>,
+}
+
 #[derive(Debug)]
 pub(crate) struct OwnMetadata {
     options: Metadata,
-    initial: Metadata,
-    changes: Mutex<Changes>,
-    /// Locked apart from `changes`, so that a member whose disk hangs can still be drained.
+    initial: Vec<(String, String)>,
+    current: Mutex<Inherited>,
+    /// Locked apart from `current`, so that a member whose disk hangs can still be drained.
     file: Option<Arc<Mutex<ChangesFile>>>,
 }
 
 impl OwnMetadata {
-    /// Reads the stored changes, and applies them to the options. It writes nothing: the directory
-    /// is not locked yet.
-    pub(crate) fn load(options: Metadata, data_dir: Option<&Path>) -> Result<Self, Failure> {
+    /// Applies the inherited changes, or else the stored ones, to the options. It writes nothing:
+    /// the directory is not locked yet.
+    pub(crate) fn load(
+        options: Metadata,
+        data_dir: Option<&Path>,
+        inherited: Option<Inherited>,
+    ) -> Result<Self, Failure> {
         let file = data_dir.map(ChangesFile::read).transpose()?;
-        let mut stored: Vec<_> = file.iter().flat_map(|file| file.stored.clone()).collect();
-        // If the options have grown and not everything fits, removals come first, and then draining
-        // and readiness.
-        stored.sort_by_key(|(key, change)| {
-            (change.value.is_some(), ![Metadata::DRAINING, Metadata::READY].contains(&&**key))
+        let Inherited { changes, ready_until } = inherited.unwrap_or_else(|| Inherited {
+            changes: file.as_ref().map(|file| file.stored.clone()).unwrap_or_default(),
+            ready_until: None,
         });
+        let mut stored = Vec::from_iter(changes);
+        // Removals come first, in case the options have grown and not everything fits.
+        stored.sort_by_key(|(_, change)| change.value.is_some());
         let (mut initial, mut changes) = (options.clone(), Changes::new());
+        // The node makes room for these itself.
+        let mut status = BTreeMap::new();
+        for key in [Metadata::DRAINING, Metadata::READY] {
+            status.insert(key, options.value(key).map(str::to_owned));
+            initial.remove(key);
+        }
         for (key, change) in stored {
             if change.option.as_deref() != options.value(&key) {
-                tracing::info!(target: "gossipd", "the option for metadata {key:?} has changed, \
-                    and replaces what was set before");
+                log::defer(move || {
+                    tracing::info!(target: "gossipd", "the option for metadata {key:?} has changed, \
+                    and replaces what was set before")
+                });
+                continue;
+            }
+            if let Some(value) = status.get_mut(&*key) {
+                value.clone_from(&change.value);
+                changes.insert(key, change);
                 continue;
             }
             match change.value.as_ref().map(|value| initial.set(&key, value)) {
                 Some(Err(error)) => {
-                    tracing::warn!(target: "gossipd", "the stored metadata {key:?} is dropped: \
-                        {error}");
+                    log::defer(move || {
+                        tracing::warn!(target: "gossipd", "the stored metadata {key:?} is dropped: \
+                        {error}")
+                    });
                     continue;
                 }
                 Some(Ok(_)) => {}
@@ -72,17 +104,36 @@ impl OwnMetadata {
             }
             changes.insert(key, change);
         }
+        let ready_until = ready_until.filter(|until| *until > SystemTime::now());
+        if ready_until.is_some() {
+            status.remove(Metadata::READY);
+        }
+        let status = status.iter().filter_map(|(key, value)| Some((*key, value.as_deref()?)));
+        let initial =
+            initial.iter().chain(status).map(|(key, value)| (key.to_owned(), value.to_owned()));
         Ok(Self {
+            initial: initial.collect(),
             options,
-            initial,
-            changes: Mutex::new(changes),
+            current: Mutex::new(Inherited { changes, ready_until }),
             file: file.map(|file| Arc::new(Mutex::new(file))),
         })
     }
 
     /// What the member starts with.
-    pub(crate) fn initial(&self) -> &Metadata {
+    pub(crate) fn initial(&self) -> &[(String, String)] {
         &self.initial
+    }
+
+    /// Gives the new node the rest of an inherited time limit.
+    pub(crate) async fn resume_readiness(&self, node: &Node) -> Result<(), NodeError> {
+        if let Some(until) = self.current.lock().await.ready_until {
+            node.set_ready_for(until.duration_since(SystemTime::now()).unwrap_or_default()).await?;
+        }
+        Ok(())
+    }
+
+    pub(crate) async fn for_handover(&self) -> Inherited {
+        self.current.lock().await.clone()
     }
 
     /// Sets or removes an entry, and returns once that is stored. True if it has changed anything.
@@ -92,10 +143,10 @@ impl OwnMetadata {
         key: &str,
         value: Option<&str>,
     ) -> Result<bool, Problem> {
-        let mut changes = self.changes.lock().await;
+        let mut current = self.current.lock().await;
         let changed = apply(node, key, value).await?;
-        self.note(&mut changes, key, value);
-        drop(changes);
+        self.note(&mut current, key, value);
+        drop(current);
         self.store().await?;
         Ok(changed)
     }
@@ -103,16 +154,21 @@ impl OwnMetadata {
     /// Makes the member ready for a limited time, and returns once it is stored that a restart ends
     /// that. True if it has changed the metadata.
     pub(crate) async fn set_ready_for(&self, node: &Node, ttl: Duration) -> Result<bool, Problem> {
-        let mut changes = self.changes.lock().await;
+        let mut current = self.current.lock().await;
         let changed = node.set_ready_for(ttl).await?;
-        self.note(&mut changes, Metadata::READY, Some("false"));
-        drop(changes);
+        self.note(&mut current, Metadata::READY, Some("false"));
+        current.ready_until = SystemTime::now().checked_add(ttl);
+        drop(current);
         self.store().await?;
         Ok(changed)
     }
 
     /// Notes the value that an entry is to have after a restart.
-    fn note(&self, changes: &mut Changes, key: &str, value: Option<&str>) {
+    fn note(&self, current: &mut Inherited, key: &str, value: Option<&str>) {
+        let Inherited { changes, ready_until } = current;
+        if key == Metadata::READY {
+            *ready_until = None;
+        }
         let option = self.options.value(key);
         if value == option {
             changes.remove(key);
@@ -128,7 +184,7 @@ impl OwnMetadata {
     pub(crate) async fn store(&self) -> Result<(), Problem> {
         let Some(file) = &self.file else { return Ok(()) };
         let mut file = file.clone().lock_owned().await;
-        let mut changes = self.changes.lock().await.clone();
+        let mut changes = self.current.lock().await.changes.clone();
         changes.retain(|key, change| {
             key != Metadata::READY || change.value.as_deref() == Some("false")
         });

@@ -9,6 +9,7 @@ use std::time::Duration;
 
 use gossip::error::{StartError, StopReason, Stopped};
 use gossip::exit::Handover;
+use gossip::log;
 use gossip::report::Report;
 use gossip::voters::StorageState;
 use gossip::{Builder, Node};
@@ -18,12 +19,12 @@ use tokio::time::{sleep, timeout};
 use crate::access::{AppState, Caller};
 use crate::agent::Agent;
 use crate::args::Run;
-use crate::client_leases::handover::{self, Holder};
+use crate::client_leases::handover::{self, Taken};
 use crate::event_log::Read;
 use crate::failure::Failure;
 use crate::http::router;
 use crate::http::serve::{Listener, Server};
-use crate::log;
+use crate::joining;
 use crate::metadata::OwnMetadata;
 use crate::settings::{self, Settings};
 use crate::signals::{self, Request, Signals};
@@ -46,7 +47,7 @@ pub(crate) async fn run(
 ) -> Result<(), Failure> {
     settings::refuse_unknown()?;
     let (config, mut builder) = (args.config()?, args.builder()?);
-    let _log = log::init(&args.log)?;
+    crate::log::init(&args.log)?;
     let mut signals = Signals::new()?;
     signals::reap_orphans()?;
     let systemd = Arc::new(Systemd::from_env());
@@ -55,14 +56,18 @@ pub(crate) async fn run(
     let state = AppState::default();
     let listeners = listeners(listener, args.http, &mut settings).await?;
     let server = Server::start(&router(state.clone()), listeners);
-    tracing::info!(target: "gossipd", "this agent answers at {}", socket.path().display());
+    let path = socket.path().to_owned();
+    log::defer(
+        move || tracing::info!(target: "gossipd", "this agent answers at {}", path.display()),
+    );
 
     if args.needs_exit_dir() {
         builder = builder.exit_dir(Path::new(".").join(socket.path()).with_file_name(""));
     }
-    let metadata = OwnMetadata::load(args.metadata()?, args.node.data.as_deref())?;
     let handover_path = handover::path(socket.path());
-    let (handover, holders) = take_handover(&handover_path);
+    let (options, data_dir) = (args.metadata()?, args.node.data.as_deref());
+    let Taken { node: handover, holders, metadata } = take_handover(&handover_path);
+    let metadata = OwnMetadata::load(options, data_dir, metadata)?;
     let builder = metadata
         .initial()
         .iter()
@@ -73,7 +78,14 @@ pub(crate) async fn run(
         _ = signals.next() => return Ok(()),
     };
     settings.complete(&config, socket.path());
-    let agent = Agent::new(node, settings, metadata, args.pool_hold);
+    metadata.resume_readiness(&node).await.map_err(Failure::system("this member cannot start"))?;
+    let start = joining::Start {
+        marker: data_dir
+            .map_or_else(|| socket.path().with_added_extension("joined"), |dir| dir.join("joined")),
+        has_contacts: settings.seeds().next().is_some() || settings.value("store").is_some(),
+        interval: config.interval(),
+    };
+    let agent = Agent::new(node, settings, metadata, args.pool_hold, start);
     agent.client_leases().inherit(agent.node(), &holders).await;
     state.open(agent.clone());
     systemd.ready();
@@ -118,12 +130,13 @@ async fn listeners(
 }
 
 /// Reads what the previous agent has handed over, if anything.
-fn take_handover(path: &Path) -> (Option<Handover>, Vec<Holder>) {
-    let taken = handover::take(path).inspect_err(|error| {
-        tracing::warn!(target: "gossipd", "{} cannot be used, so the leases of the previous agent \
-            are lost: {error}", path.display());
-    });
-    taken.ok().flatten().map(|(node, holders)| (Some(node), holders)).unwrap_or_default()
+fn take_handover(path: &Path) -> Taken {
+    handover::take(path).unwrap_or_else(|error| {
+        let path = path.to_owned();
+        log::defer(move || tracing::warn!(target: "gossipd", "{} cannot be used, so the leases of the previous agent \
+            are lost: {error}", path.display()));
+        Taken::default()
+    })
 }
 
 /// Starts the member, which may take as long as no seed can be resolved. That is no reason for the
@@ -170,12 +183,24 @@ async fn end(agent: &Agent, request: Request, handover_path: &Path) -> Result<St
     {
         let doing =
             format!("the leases are lost, because {} cannot be written", handover_path.display());
-        handover::write(handover_path, state, holders).map_err(Failure::system(doing))?;
-        tracing::info!(target: "gossipd", "this agent has handed over its leases: start the next \
-            one now");
+        let metadata = agent.metadata_for_handover().await;
+        handover::write(handover_path, Some(state), holders, metadata)
+            .map_err(Failure::system(doing))?;
+        log::defer(move || {
+            tracing::info!(target: "gossipd", "this agent has handed over its leases: start the next \
+            one now")
+        });
         return Ok(StopReason::Shutdown);
     }
     agent.leave();
+    if request == Request::HandOver {
+        let metadata = agent.metadata_for_handover().await;
+        if let Err(error) = handover::write(handover_path, None, Vec::new(), metadata) {
+            log::defer(
+                move || tracing::warn!(target: "gossipd", %error, "the readiness cannot be handed over"),
+            );
+        }
+    }
     agent.client_leases().end().await;
     Ok(match node.leave().await {
         Ok(leave) => {

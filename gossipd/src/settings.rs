@@ -61,8 +61,10 @@ pub(crate) fn with_variable(arg: Arg) -> Arg {
     }
     match arg.get_action() {
         ArgAction::SetTrue => arg.value_parser(BoolishValueParser::new()).env(variable),
-        // The help would show a key that was put there by mistake.
-        _ if arg.get_id() == "keys" => arg.env(variable).hide_env_values(true),
+        // The help would show a key or a password that was put there by mistake.
+        _ if ["keys", "store", "etcd_user"].contains(&arg.get_id().as_str()) => {
+            arg.env(variable).hide_env_values(true)
+        }
         _ => arg.env(variable),
     }
 }
@@ -138,6 +140,11 @@ impl Settings {
             if setting.name == "keys" && setting.value.as_deref().is_some_and(is_key) {
                 setting.value =
                     Some("(not shown: it looks like a key, not like a file)".to_owned());
+                continue;
+            }
+            let has = |sign| setting.value.as_deref().is_some_and(|value| value.contains(sign));
+            if (setting.name == "etcd-user" && has(':')) || (setting.name == "store" && has('@')) {
+                setting.value = Some("(not shown: it may contain a password)".to_owned());
                 continue;
             }
             // The client may have another working directory.

@@ -11,6 +11,7 @@ use std::os::unix::ffi::OsStrExt as _;
 use std::os::unix::net::{SocketAddr, UnixDatagram};
 use std::time::Duration;
 
+use gossip::log;
 use tokio::time::interval;
 
 /// The service manager that has started this process. Without one, nothing is sent.
@@ -31,9 +32,10 @@ impl Systemd {
                 socket.set_nonblocking(true)?;
                 Ok((socket, addr?))
             });
-            let complain =
-                |error: &io::Error| tracing::warn!(%error, "NOTIFY_SOCKET cannot be used");
-            socket.inspect_err(complain).ok()
+            let complain = |error: io::Error| {
+                log::defer(move || tracing::warn!(%error, "NOTIFY_SOCKET cannot be used"))
+            };
+            socket.map_err(complain).ok()
         };
         Self(connect())
     }

@@ -10,7 +10,7 @@
 /// use phi_detector::{Config, PhiDetector};
 ///
 /// let second = Duration::from_secs(1);
-/// let mut detector = PhiDetector::new(Config::new(second))?;
+/// let mut detector = PhiDetector::new(Config::unbounded(second))?;
 /// for seq in 0..5_000 {
 ///     detector.heartbeat(seq, second * seq as u32);
 /// }

@@ -14,7 +14,7 @@ use std::time::Instant;
 /// use std::time::{Duration, Instant};
 ///
 /// let clock = InstantClock::new();
-/// let mut detector = PhiDetector::new(Config::new(Duration::from_millis(100)))?;
+/// let mut detector = PhiDetector::new(Config::unbounded(Duration::from_millis(100)))?;
 ///
 /// // When a heartbeat arrives:
 /// detector.heartbeat(1, clock.now());

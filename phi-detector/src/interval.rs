@@ -4,7 +4,7 @@ use crate::time::to_ns;
 use core::num::NonZeroU64;
 use core::time::Duration;
 
-/// The range of an interval, here and in [`Config::new`](crate::Config::new).
+/// The range of an interval, here and in [`Config::unbounded`](crate::Config::unbounded).
 pub(crate) const INTERVAL_MIN: Duration = Duration::from_micros(1);
 pub(crate) const INTERVAL_MAX: Duration = Duration::from_secs(365 * 86_400);
 

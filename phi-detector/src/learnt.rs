@@ -18,13 +18,13 @@ use core::time::Duration;
 /// use phi_detector::{Config, PhiDetector};
 ///
 /// let second = Duration::from_secs(1);
-/// let mut detector = PhiDetector::new(Config::new(second))?;
+/// let mut detector = PhiDetector::new(Config::unbounded(second))?;
 /// for seq in 0..1_000 {
 ///     detector.heartbeat(seq, second * seq as u32);
 /// }
 ///
 /// let learnt = detector.learnt();
-/// let mut restored = PhiDetector::restore(Config::new(second), &learnt)?;
+/// let mut restored = PhiDetector::restore(Config::unbounded(second), &learnt)?;
 /// restored.heartbeat(0, second);
 /// detector.heartbeat(1_000, second * 1_000);
 /// let difference = restored.phi(second * 3) - detector.phi(second * 1_002);

@@ -17,14 +17,14 @@ use core::time::Duration;
 /// use phi_detector::{Config, ProbingDetector};
 ///
 /// let (second, first_answer) = (Duration::from_secs(1), Duration::from_millis(50));
-/// let mut detector = ProbingDetector::new(Config::new(second), first_answer)?;
+/// let mut detector = ProbingDetector::new(Config::unbounded(second), first_answer)?;
 /// detector.heartbeat(0, second);
 /// detector.asked(second * 3);
 /// detector.answered(second * 3 + first_answer / 10);
 ///
 /// let (heartbeats, answers) = (detector.heartbeats().learnt(), detector.learnt_answers());
 /// let restored =
-///     ProbingDetector::restore(Config::new(second), first_answer, &heartbeats, &answers)?;
+///     ProbingDetector::restore(Config::unbounded(second), first_answer, &heartbeats, &answers)?;
 /// assert_eq!(restored.learnt_answers(), answers);
 /// # Ok::<(), phi_detector::ConfigError>(())
 /// ```

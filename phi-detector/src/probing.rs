@@ -38,8 +38,8 @@ use core::time::Duration;
 /// in ten causes a probe. Retry every few round trips, over other paths if you can. Call
 /// [`answered`](Self::answered) for the first reply to each probe.
 ///
-/// [`Config::timeout_min`], [`Config::timeout_max`] and the limit of [`Config::recommended`] concern
-/// the silence since the newest heartbeat or reply, whether or not a probe was sent.
+/// [`Config::timeout_min`], [`Config::timeout_max`] and the limit of [`Config::recommended`]
+/// concern the silence since the newest heartbeat or reply, whether or not a probe was sent.
 ///
 /// It takes 1.3 kB, and never allocates. Times are as for [`PhiDetector`].
 ///
@@ -48,7 +48,7 @@ use core::time::Duration;
 /// use phi_detector::{Config, ProbingDetector};
 ///
 /// let (second, ms) = (Duration::from_secs(1), Duration::from_millis(1));
-/// let mut detector = ProbingDetector::new(Config::new(second), 50 * ms)?;
+/// let mut detector = ProbingDetector::new(Config::unbounded(second), 50 * ms)?;
 /// let mut now = Duration::ZERO;
 /// for seq in 0..2_000_u32 {
 ///     now = second * seq;

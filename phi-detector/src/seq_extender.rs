@@ -12,7 +12,7 @@ use crate::error::ConfigError;
 /// use phi_detector::{Arrival, Config, PhiDetector, SeqExtender};
 ///
 /// let second = Duration::from_secs(1);
-/// let mut detector = PhiDetector::new(Config::new(second))?;
+/// let mut detector = PhiDetector::new(Config::unbounded(second))?;
 /// let mut numbers = SeqExtender::new(u16::BITS)?;
 /// assert_eq!(detector.heartbeat(numbers.extend(65_535), second), Arrival::Fresh);
 /// assert_eq!(detector.heartbeat(numbers.extend(0), second * 2), Arrival::Fresh);

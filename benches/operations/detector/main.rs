@@ -144,7 +144,7 @@ fn clock(criterion: &mut Criterion) {
 
 fn start_and_restore(criterion: &mut Criterion, sequence: &Sequence) {
     let mut group = criterion.benchmark_group("start");
-    let config = Config::new(INTERVAL);
+    let config = Config::unbounded(INTERVAL);
     let (detector, _) = PhiDetector::warmed(sequence);
     let learnt = detector.learnt();
     group.bench_function("PhiDetector::new", |bencher| {

@@ -68,7 +68,7 @@ macro_rules! ours {
 }
 
 ours! {
-    PhiDetector, "PhiDetector", PhiDetector::new(Config::new(INTERVAL));
+    PhiDetector, "PhiDetector", PhiDetector::new(Config::unbounded(INTERVAL));
     Normal, "Normal, window 1,000", Normal::new(NormalConfig::new(INTERVAL));
     Exponential, "Exponential, window 1,000", Exponential::new(ExponentialConfig::new(INTERVAL));
 }

@@ -27,7 +27,7 @@ impl Watch {
     /// Creates a monitor that has heard each peer a hundred times.
     pub(crate) fn warmed() -> Self {
         let mut monitor = valid(Monitor::new(THRESHOLD));
-        let detector = valid(PhiDetector::new(Config::new(INTERVAL)));
+        let detector = valid(PhiDetector::new(Config::unbounded(INTERVAL)));
         for peer in 0..PEERS {
             monitor.watch(peer, detector.clone());
         }

@@ -409,7 +409,7 @@ mod tests {
     fn the_complete_model_agrees_with_the_optimised_detector() {
         let mut model = Model::new(&LINK, WHOLE);
         let mut fast =
-            ours::Accrual(PhiDetector::new(Config::new(Duration::from_secs(1))).unwrap());
+            ours::Accrual(PhiDetector::new(Config::unbounded(Duration::from_secs(1))).unwrap());
         let mut furthest = 0.0_f64;
         for (i, heartbeat) in arrivals(30_000).enumerate() {
             model.arrive(&heartbeat);

@@ -39,7 +39,7 @@ pub(super) fn bounded(interval: Duration, min: Duration, max: Duration) -> Box<d
 }
 
 fn config(interval: Duration) -> Config {
-    Config::new(interval.max(INTERVAL_MIN))
+    Config::unbounded(interval.max(INTERVAL_MIN))
 }
 
 /// The least interval and the greatest `timeout_max` that the detector accepts.

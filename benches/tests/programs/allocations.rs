@@ -42,7 +42,7 @@ fn the_control_allocates() {
 
 #[test]
 fn no_detector_allocates() {
-    assert_eq!(allocations(PhiDetector::new(Config::new(INTERVAL)).unwrap()), 0);
+    assert_eq!(allocations(PhiDetector::new(Config::unbounded(INTERVAL)).unwrap()), 0);
     assert_eq!(allocations(PhiDetector::new(Config::learning()).unwrap()), 0);
     assert_eq!(allocations(Normal::new(NormalConfig::new(INTERVAL)).unwrap()), 0);
     assert_eq!(allocations(Exponential::new(ExponentialConfig::new(INTERVAL)).unwrap()), 0);
@@ -51,7 +51,7 @@ fn no_detector_allocates() {
 #[test]
 fn neither_does_making_saving_or_restoring_one() {
     let made = measure(|| {
-        let config = Config::new(INTERVAL);
+        let config = Config::unbounded(INTERVAL);
         let mut detector = PhiDetector::new(config).unwrap();
         for (seq, now) in arrivals(2_000) {
             detector.heartbeat(seq, now);
@@ -77,7 +77,7 @@ fn a_detector_keeps_to_its_size() {
 fn a_monitor_allocates_only_for_peers_that_come() {
     let mut monitor = Monitor::new(5.0).unwrap();
     for peer in 0..100_u32 {
-        monitor.watch(peer, PhiDetector::new(Config::new(INTERVAL)).unwrap());
+        monitor.watch(peer, PhiDetector::new(Config::unbounded(INTERVAL)).unwrap());
     }
     let mut suspected = 0;
     let running = measure(|| {

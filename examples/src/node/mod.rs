@@ -264,7 +264,7 @@ impl Session {
                 self.printer.print(Report::members(&members));
             }
             Command::Workers => {
-                let workers = self.node.workers().await?;
+                let workers = running_members(&self.node).await?;
                 self.printer.print(Report::members(&workers));
             }
             Command::Levels => {
@@ -385,7 +385,7 @@ impl Session {
 
     async fn report_workers(&mut self) {
         let Some(printed) = &mut self.workers else { return };
-        let Ok(workers) = self.node.workers().await else { return };
+        let Ok(workers) = running_members(&self.node).await else { return };
         let names = Vec::from_iter(workers.iter().map(|it| it.record.identity.id.to_string()));
         if *printed != names {
             printed.clone_from(&names);
@@ -398,4 +398,11 @@ impl Session {
             self.printer.print(Report::metadata(&member));
         }
     }
+}
+
+/// The other members that are running and not suspected. Unlike a pool, this has no hold time.
+async fn running_members(node: &Node) -> Result<Vec<gossip::Member>, Stopped> {
+    let mut members = node.members().await?;
+    members.retain(|member| member.takes_work() && member.record.identity.id != *node.id());
+    Ok(members)
 }

@@ -9,6 +9,7 @@ use std::time::Duration;
 
 use gossip::lease::Epoch;
 use gossip::lease::Lease;
+use gossip::log;
 use tokio::sync::futures::Notified;
 use tokio::time::Instant;
 
@@ -134,13 +135,19 @@ impl<'a, H: Handler> Assignment<'a, H> {
                 // A handler returns early if it notices the end of the lease first.
                 if self.lease.peek().is_some() {
                     let (shard, has_panicked) = (id.index(), returned.is_none());
-                    tracing::warn!(group, shard, has_panicked, "gossip_shards.handler_ended");
+                    let group = group.to_owned();
+                    log::defer(move || {
+                        tracing::warn!(group, shard, has_panicked, "gossip_shards.handler_ended")
+                    });
                 }
                 self.failures.note(id, running.began, now);
                 false
             }
             (Poll::Pending, Some(deadline)) if now >= deadline => {
-                tracing::warn!(group, shard = id.index(), "gossip_shards.stop_deadline_missed");
+                let (group, shard) = (group.to_owned(), id.index());
+                log::defer(move || {
+                    tracing::warn!(group, shard, "gossip_shards.stop_deadline_missed")
+                });
                 false
             }
             (Poll::Pending, _) => true,

@@ -3,6 +3,7 @@
 
 use std::time::Duration;
 
+use gossip::log;
 use tokio::time::{Instant, timeout_at};
 
 use super::context::Context;
@@ -61,7 +62,8 @@ async fn wait_out_vacancy(context: &Context, observer: &mut Observer) -> Result<
     {
         if !has_warned {
             has_warned = true;
-            tracing::warn!(group = context.group.label(), previous, "gossip_shards.count_changed");
+            let group = context.group.label().to_owned();
+            log::defer(move || tracing::warn!(group, previous, "gossip_shards.count_changed"));
         }
         let Ok(changed) = timeout_at(deadline, observer.changed()).await else { break };
         changed?;

@@ -26,6 +26,7 @@ mod term;
 use std::sync::Arc;
 use std::time::Duration;
 
+use gossip::log;
 use tokio::time::{Instant, sleep, timeout_at};
 
 pub(crate) use self::context::Context;
@@ -40,8 +41,8 @@ const REJOIN_DELAY_MIN: Duration = Duration::from_millis(100);
 const REJOIN_DELAY_MAX: Duration = Duration::from_secs(30);
 /// A term of this length resets that delay.
 const LONG_TERM: Duration = Duration::from_secs(60);
-/// The same after its handler has failed. Each return may stop its shards for a whole deadline. Only
-/// a term as long as the longest delay resets this one.
+/// The same after its handler has failed. Each return may stop its shards for a whole deadline.
+/// Only a term as long as the longest delay resets this one.
 const FAILED_DELAY_MIN: Duration = Duration::from_secs(5);
 const FAILED_DELAY_MAX: Duration = Duration::from_secs(300);
 
@@ -83,14 +84,17 @@ pub(crate) async fn run<H: Handler>(context: Arc<Context>, handler: Arc<H>) -> R
             Ok(End::Failing) => {
                 has_joined = true;
                 let reason = "its handler fails for most of its shards";
-                tracing::warn!(group, reason, "gossip_shards.gave_up");
+                log_giving_up(group, reason);
             }
             Ok(End::GaveUp(reason)) => {
                 has_joined = true;
-                tracing::warn!(group, reason, "gossip_shards.gave_up");
+                log_giving_up(group, reason);
             }
             Err(error) if !has_joined || matches!(error, Error::Node(_)) => return Err(error),
-            Err(error) => tracing::warn!(group, %error, "gossip_shards.cannot_rejoin"),
+            Err(error) => {
+                let group = group.to_owned();
+                log::defer(move || tracing::warn!(group, %error, "gossip_shards.cannot_rejoin"));
+            }
         }
         delay = Some(match delay {
             Some(delay) if began.elapsed() < long_term => Duration::clamp(2 * delay, least, most),
@@ -113,4 +117,9 @@ async fn back_off(
         changed?;
     }
     Ok(())
+}
+
+fn log_giving_up(group: &str, reason: &'static str) {
+    let group = group.to_owned();
+    log::defer(move || tracing::warn!(group, reason, "gossip_shards.gave_up"));
 }

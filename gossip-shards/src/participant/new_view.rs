@@ -6,6 +6,7 @@ use std::future::pending;
 use std::pin::Pin;
 use std::time::Duration;
 
+use gossip::log;
 use tokio::time::sleep;
 
 use super::context::Context;
@@ -30,7 +31,10 @@ impl NewView {
                     match node.acquire(group.restart_lease_name()).await {
                         Ok(lease) => lease.release().await,
                         Err(error) => {
-                            tracing::warn!(group = group.label(), %error, "gossip_shards.cannot_restart");
+                            let group = group.label().to_owned();
+                            log::defer(
+                                move || tracing::warn!(group, %error, "gossip_shards.cannot_restart"),
+                            );
                         }
                     }
                     sleep(RETRY_GAP).await;

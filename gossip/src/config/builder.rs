@@ -73,6 +73,14 @@ impl ConfigBuilder {
         self.lease.filter(|lease| (*lease, self.interval) != (FAST_LEASE, Some(FAST_INTERVAL)))
     }
 
+    /// Applies these settings on top of `earlier` ones.
+    #[cfg(feature = "tokio")]
+    pub(crate) fn on_top_of(mut self, earlier: Self) -> Self {
+        // The length that `fast` fills in is only a default.
+        self.lease = self.chosen_lease().or(earlier.lease).or(self.lease);
+        self.or(earlier)
+    }
+
     /// Names the initial voters *(same on all of them)*. 1 to 9 names. Default none: this node
     /// joins a cluster that other nodes bootstrap.
     ///
@@ -91,11 +99,6 @@ impl ConfigBuilder {
     pub fn voters(mut self, names: impl IntoIterator<Item = impl Into<String>>) -> Self {
         self.voters = names.into_iter().map(Into::into).collect();
         self
-    }
-
-    #[cfg(feature = "tokio")]
-    pub(crate) fn named_voters(&self) -> &[String] {
-        &self.voters
     }
 
     /// Discards the state of the cluster with this id, which can never decide again because most of

@@ -64,6 +64,22 @@ macro_rules! settings {
                 }
             )*
 
+            /// Adds the settings of `earlier` that this one does not have.
+            #[cfg(feature = "tokio")]
+            pub(super) fn or(self, earlier: Self) -> Self {
+                Self {
+                    cluster: self.cluster,
+                    $($name: self.$name.or(earlier.$name),)*
+                    voters: if self.voters.is_empty() { earlier.voters } else { self.voters },
+                    abandon_history: self.abandon_history.or(earlier.abandon_history),
+                }
+            }
+
+            #[cfg(feature = "tokio")]
+            pub(crate) fn cluster(&self) -> &str {
+                &self.cluster
+            }
+
             /// Fills in the defaults, and checks each setting.
             pub(super) fn resolve(self) -> Result<Config, ConfigError> {
                 $(

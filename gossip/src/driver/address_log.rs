@@ -7,6 +7,7 @@ use std::time::Duration;
 
 use crate::NodeId;
 use crate::core::Node as Core;
+use crate::log;
 
 /// The intervals between two checks. An address is logged once two checks in a row have found it,
 /// because a member that moves needs a moment to learn its new address.
@@ -34,8 +35,10 @@ impl AddressLog {
                 let advice = "the member did not reply at the address that it advertises, which \
                               pools hand out: correct its advertise (--advertise) or bind address, \
                               unless it is behind a NAT and serves no requests";
-                let member = member.as_str();
-                tracing::warn!(?member, %advertised, %reached_at, advice, "gossip.wrong_address");
+                let member = member.to_string();
+                log::defer(
+                    move || tracing::warn!(?member, %advertised, %reached_at, advice, "gossip.wrong_address"),
+                );
             }
             self.found.insert(key, checks);
         }

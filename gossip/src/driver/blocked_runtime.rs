@@ -5,6 +5,7 @@ use std::thread::{self, ThreadId};
 use std::time::Duration;
 
 use super::clock::thread_cpu_time;
+use crate::log;
 
 /// The minimum time between warnings. A program that blocks once usually does so again, so less
 /// would fill the log, and with more an operator could not tell whether it still does.
@@ -48,7 +49,7 @@ impl BlockDetector {
         let busy = thread_cpu_time().map(|busy| busy.saturating_sub(before));
         if busy.is_some_and(|busy| caused_delay(late, busy)) && self.may_log(now) {
             let advice = "this runtime was blocked by its own program: see `start_on_thread`";
-            tracing::warn!(?late, ?busy, advice, "gossip.runtime_blocked");
+            log::defer(move || tracing::warn!(?late, ?busy, advice, "gossip.runtime_blocked"));
         }
     }
 

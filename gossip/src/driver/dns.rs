@@ -15,6 +15,8 @@ use std::time::{Duration, Instant};
 
 use tokio::sync::watch;
 
+use crate::log;
+
 /// How many lookups of one node can run at once. Others wait in a queue. With fewer, some hanging
 /// names would hold up the rest, and each one costs a thread.
 const THREADS_MAX: usize = 8;
@@ -73,7 +75,8 @@ fn ask_system(name: &str) -> Vec<SocketAddr> {
             let is_due = logged.insert(name, Instant::now());
             drop(logged);
             if is_due {
-                tracing::warn!(name, %error, "gossip.lookup_failed");
+                let (name, error) = (name.to_owned(), error.to_string());
+                log::defer(move || tracing::warn!(name, %error, "gossip.lookup_failed"));
             }
             Vec::new()
         }
@@ -137,7 +140,12 @@ impl Names {
             {
                 Ok(_) => queue.threads += 1,
                 // The name stays in the queue, for a running thread or for the next request.
-                Err(error) => tracing::warn!(%error, name, "gossip.lookup_thread_refused"),
+                Err(error) => {
+                    let name = name.to_owned();
+                    log::defer(
+                        move || tracing::warn!(%error, name, "gossip.lookup_thread_refused"),
+                    );
+                }
             }
         }
     }

@@ -11,6 +11,7 @@ use super::key_file::{KeyFile, Reader};
 use crate::core::Node as Core;
 use crate::core::crypto::{Counts, Entry, Keys, Sealer};
 use crate::core::types::time::Now;
+use crate::log;
 use crate::wire::{InstanceId, Reject};
 use crate::{Config, Event, Identity, Member};
 
@@ -133,7 +134,8 @@ impl Encryption {
                 let taken = outcome.map(|keys| self.set_keys(keys));
                 if let Err(error) = &taken {
                     let advice = "the node keeps its current keys";
-                    tracing::warn!(error = error.in_full(), advice, "gossip.key_file_refused");
+                    let error = error.in_full();
+                    log::defer(move || tracing::warn!(error, advice, "gossip.key_file_refused"));
                 }
                 self.problem = taken.as_ref().err().cloned();
                 if let Some(answer) = answer {
@@ -145,7 +147,8 @@ impl Encryption {
 
     fn set_keys(&mut self, keys: Keys) {
         if !keys.entries().eq(self.sealer.keys().entries()) {
-            tracing::info!(?keys, "gossip.keys_changed");
+            let keys = format!("{keys:?}");
+            log::defer(move || tracing::info!(%keys, "gossip.keys_changed"));
         }
         self.sealer.set_keys(keys);
     }

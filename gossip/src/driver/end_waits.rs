@@ -2,6 +2,7 @@
 //!
 //! The task looks at them when it is awake anyway, which is at least once an interval.
 
+use std::collections::BTreeMap;
 use std::time::Duration;
 
 use tokio::sync::oneshot;
@@ -47,25 +48,34 @@ pub(crate) struct Request {
 
 #[derive(Debug, Default)]
 pub(super) struct EndWaits {
-    waits: Vec<Wait>,
+    /// Many callers may wait for the same incarnation, as when each job of a worker has a task.
+    waits: BTreeMap<(NodeId, Incarnation), Wait>,
     pause_until: Duration,
 }
 
-#[derive(Debug)]
+#[derive(Debug, Default)]
 struct Wait {
-    request: Request,
+    answers: Vec<oneshot::Sender<Ending>>,
     /// Since when this node has had the member list, without the member in it.
     unlisted_since: Option<Duration>,
 }
 
 impl EndWaits {
     pub(super) fn add(&mut self, core: &Core, now: Duration, request: Request) {
-        let mut wait = Wait { request, unlisted_since: None };
-        match wait.poll(core, now) {
+        let Request { member, incarnation, answer } = request;
+        let mut new = Wait::default();
+        if let Some(ending) = new.poll(core, now, &member, incarnation) {
             // The caller may have stopped waiting.
-            Some(ending) => _ = wait.request.answer.send(ending),
-            None => self.waits.push(wait),
+            _ = answer.send(ending);
+            return;
         }
+        let answers = &mut self.waits.entry((member, incarnation)).or_insert(new).answers;
+        if answers.len() == answers.capacity() {
+            answers.retain(|answer| !answer.is_closed());
+            // So that the next scan is as far away as this one was long.
+            answers.reserve(answers.len());
+        }
+        answers.push(answer);
     }
 
     /// Answers the waits that are over. The clock is read only if there are any waits.
@@ -77,34 +87,43 @@ impl EndWaits {
         if now < self.pause_until {
             return;
         }
-        self.waits.retain(|wait| !wait.request.answer.is_closed());
-        for at in (0..self.waits.len()).rev() {
-            if let Some(ending) = self.waits[at].poll(core, now) {
-                _ = self.waits.swap_remove(at).request.answer.send(ending);
+        self.waits.retain(|(member, incarnation), wait| {
+            if let Some(ending) = wait.poll(core, now, member, *incarnation) {
+                wait.answers.drain(..).for_each(|answer| _ = answer.send(ending));
             }
-        }
+            while wait.answers.pop_if(|answer| answer.is_closed()).is_some() {}
+            !wait.answers.is_empty()
+        });
         self.pause_until = now + PAUSE_PER_WAIT.mul_f64(self.waits.len() as f64);
     }
 }
 
 impl Wait {
-    fn poll(&mut self, core: &Core, now: Duration) -> Option<Ending> {
-        let Request { member, incarnation, .. } = &self.request;
+    fn poll(
+        &mut self,
+        core: &Core,
+        now: Duration,
+        member: &NodeId,
+        incarnation: Incarnation,
+    ) -> Option<Ending> {
         let tombstone = core.quorum().view().and_then(|view| view.tombstones.get(member));
-        if let Some(gone) = tombstone.filter(|gone| gone.incarnation == *incarnation) {
+        if let Some(gone) = tombstone.filter(|gone| gone.incarnation == incarnation) {
             return Some(match gone.cause {
                 Cause::Dead => Ending::Dead { epoch: gone.epoch },
                 Cause::Left => Ending::Left,
             });
         }
-        if let Some(later) = core.newest_incarnation(member).filter(|newest| newest > incarnation) {
+        if let Some(later) = core.newest_incarnation(member).filter(|newest| *newest > incarnation)
+        {
             return Some(Ending::Restarted(later));
         }
         // A voter gets no tombstone when it leaves.
-        if core.announced_leave(member) == Some(*incarnation) {
+        if core.announced_leave(member) == Some(incarnation) {
             return Some(Ending::Left);
         }
-        if core.is_listed(member) || !core.knows_members(now) {
+        // A node that is cut off from the voters learns of no new members.
+        let is_cut_off = || core.voter_health().is_some_and(|voters| voters.may_fail().is_none());
+        if core.is_listed(member) || !core.knows_members(now) || is_cut_off() {
             self.unlisted_since = None;
             return None;
         }

@@ -5,6 +5,7 @@ use std::time::{Duration, UNIX_EPOCH};
 
 use crate::NodeId;
 use crate::core::Node as Core;
+use crate::log;
 use crate::pool::Exclusion;
 
 /// The least time between two scans of the members.
@@ -33,12 +34,15 @@ impl ExclusionLog {
                     exclusion.until().and_then(|until| until.duration_since(UNIX_EPOCH).ok());
                 let until = until.map(|until| until.as_secs());
                 let ends = until.map_or_else(|| "when the fault ends".to_owned(), time_of_day);
-                let member = member.as_str();
-                tracing::warn!(?member, reason, until, ends, "gossip.member_excluded");
+                let member = member.to_string();
+                log::defer(move || {
+                    tracing::warn!(?member, reason, until, ends, "gossip.member_excluded")
+                });
             }
         }
         for member in self.logged.keys().filter(|member| !exclusions.contains_key(*member)) {
-            tracing::info!(member = ?member.as_str(), "gossip.exclusion_ended");
+            let member = member.to_string();
+            log::defer(move || tracing::info!(?member, "gossip.exclusion_ended"));
         }
         self.logged = exclusions;
     }

@@ -12,6 +12,7 @@ use tokio::sync::{oneshot, watch};
 use crate::core::Node as Core;
 use crate::core::node::holder::Holder;
 use crate::core::pool::{Snapshot, Tracker};
+use crate::core::types::quorum_status::QuorumStatus;
 use crate::core::types::view::{ClusterId, Epoch, LeaseName, View};
 
 /// The pause after reading the members: this much for each member, within the bounds below. Shorter
@@ -50,13 +51,16 @@ pub(super) struct Feeds {
     /// view, or with an older one.
     view: Option<(ClusterId, Epoch)>,
     pause_until: Duration,
+    /// Whether the node has been ready. Until then it would be alone in its pools, and own every
+    /// key.
+    has_joined: bool,
 }
 
 /// Changes whenever a pool or a holder may have.
-type Stamp = (u64, Option<Epoch>);
+type Stamp = (u64, Option<Epoch>, QuorumStatus);
 
 fn stamp(core: &Core) -> Stamp {
-    (core.revision(), core.quorum().view().map(|view| view.epoch))
+    (core.revision(), core.quorum().view().map(|view| view.epoch), core.quorum().quorum_status())
 }
 
 impl Feeds {
@@ -66,7 +70,9 @@ impl Feeds {
         self.drop_unused();
         match request {
             Request::Pool(mut tracker, answer) => {
-                tracker.update_from(now, core);
+                if self.has_joined {
+                    tracker.update_from(now, core);
+                }
                 let (sender, receiver) = watch::channel(tracker.snapshot().clone());
                 self.pools.push((*tracker, sender));
                 _ = answer.send(receiver);
@@ -83,16 +89,16 @@ impl Feeds {
                 _ = answer.send(receiver);
             }
             Request::Flush(done) => {
-                self.end_pause();
+                self.pause_until = Duration::ZERO;
                 self.refresh(core, || now);
                 _ = done.send(());
             }
         }
     }
 
-    /// Makes the next [`refresh`](Self::refresh) publish what has changed at once.
-    pub(super) fn end_pause(&mut self) {
-        self.pause_until = Duration::ZERO;
+    /// Makes the next [`refresh`](Self::refresh) fill the pools at once.
+    pub(super) fn handle_joined(&mut self) {
+        (self.has_joined, self.published, self.pause_until) = (true, None, Duration::ZERO);
     }
 
     /// When [`refresh`](Self::refresh) has something to do.
@@ -137,7 +143,7 @@ impl Feeds {
 
     /// Returns how many members it has read.
     fn refresh_pools(&mut self, core: &Core, now: Duration) -> usize {
-        if self.pools.is_empty() {
+        if self.pools.is_empty() || !self.has_joined {
             return 0;
         }
         for (tracker, sender) in &mut self.pools {
@@ -267,6 +273,7 @@ mod tests {
 
     fn pool(feeds: &mut Feeds, core: &Core) -> watch::Receiver<Snapshot> {
         let tracker = Tracker::new(core.identity().id.clone(), Filter::default(), HOLD_DEFAULT);
+        feeds.handle_joined();
         let (answer, mut answered) = oneshot::channel();
         feeds.handle(core, Duration::ZERO, Request::Pool(Box::new(tracker), answer));
         answered.try_recv().expect("answered")

@@ -17,6 +17,7 @@ use serde::{Deserialize, Serialize};
 use super::clock::Clocks;
 use crate::core::crypto::Counts;
 use crate::core::types::time::Moment;
+use crate::log;
 use crate::{Config, NodeId, core, wire};
 
 /// The magic bytes and the format, 1.
@@ -114,10 +115,12 @@ impl Handover {
 }
 
 /// Logs why a node starts a new incarnation although it was given a handover.
-pub(crate) fn warn_unused(reason: &str) {
-    tracing::warn!(
-        reason,
-        advice = "the leases of the previous process are lost",
-        "gossip.handover_unused"
-    );
+pub(crate) fn warn_unused(reason: &'static str) {
+    log::defer(move || {
+        tracing::warn!(
+            reason,
+            advice = "the leases of the previous process are lost",
+            "gossip.handover_unused"
+        )
+    });
 }

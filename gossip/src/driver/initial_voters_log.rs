@@ -5,9 +5,9 @@
 
 use std::time::Duration;
 
+use super::incidents::IncidentLog;
 use crate::Event;
 use crate::core::Node as Core;
-use crate::output::log_missing_voters;
 
 /// As long as an initial voter waits before it reports the others as missing.
 const DELAY: Duration = Duration::from_secs(10);
@@ -23,7 +23,7 @@ impl InitialVotersWarning {
         Self { due: Some(now + DELAY) }
     }
 
-    pub(super) fn check(&mut self, core: &Core, now: Duration) {
+    pub(super) fn check(&mut self, core: &Core, log: &mut IncidentLog, now: Duration) {
         let voters = core.config().voters();
         if self.due.take_if(|due| now >= *due).is_none()
             || core.quorum().view().is_some()
@@ -33,7 +33,7 @@ impl InitialVotersWarning {
         }
         let names = Vec::from_iter(voters.iter().filter(|name| !core.is_listed(name)).cloned());
         if !names.is_empty() {
-            log_missing_voters(&Event::FoundersMissing { names }, core.members());
+            log.handle_problem(core, &Event::FoundersMissing { names }, now);
         }
     }
 }

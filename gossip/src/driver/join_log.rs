@@ -4,6 +4,7 @@ use std::net::SocketAddr;
 use std::time::Duration;
 
 use crate::core::events::event::Refusal;
+use crate::log;
 
 /// How long a failure lasts before it is logged. Nodes that start together miss each other at
 /// first, and a restarted node is refused until its former process has been missed.
@@ -24,7 +25,8 @@ impl JoinLog {
         if is_due {
             let advice = "no seed answers, so this node runs alone: start a seed, or check the \
                           seeds' addresses and keys, and that UDP passes in both directions";
-            tracing::warn!(?seeds, advice, "gossip.seeds_silent");
+            let seeds = seeds.to_vec();
+            log::defer(move || tracing::warn!(?seeds, advice, "gossip.seeds_silent"));
         }
     }
 
@@ -48,7 +50,7 @@ impl JoinLog {
             _ => self.refusal.record(now),
         };
         if is_due {
-            tracing::warn!(%by, %reason, advice, "gossip.refused");
+            log::defer(move || tracing::warn!(%by, %reason, advice, "gossip.refused"));
         }
     }
 

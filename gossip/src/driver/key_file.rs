@@ -17,6 +17,7 @@ use zeroize::Zeroizing;
 use super::command::{Command, KeyFileResult, KeyRequest, ReloadReply};
 use super::error::KeyFileError;
 use crate::core::crypto::{Entry, Keys};
+use crate::log;
 
 /// How often the file is read again. Less wakes an idle process more often, and more slows each
 /// step of a rotation.
@@ -96,7 +97,10 @@ impl KeyFile {
             && found.mode() & 0o004 != 0
         {
             let advice = "every user of this host can read the keys of the cluster: chmod o-r";
-            tracing::warn!(path = %self.path.display(), advice, "gossip.key_file_open");
+            let path = self.path.clone();
+            log::defer(
+                move || tracing::warn!(path = %path.display(), advice, "gossip.key_file_open"),
+            );
         }
     }
 

@@ -3,6 +3,7 @@
 use std::time::Duration;
 
 use crate::core::Node as Core;
+use crate::log;
 
 /// Checks once in the life of a process, so that a length that was changed on purpose costs one
 /// line.
@@ -31,7 +32,9 @@ impl LeaseLengthWarning {
             let advice = "the configured lease length can only raise the one in force, and only on a \
                           voter: to change the length, call Node::change_lease_length or run `gossipd \
                           lease length`; to keep it, remove the setting or make it equal";
-            tracing::warn!(?configured, ?in_force, advice, "gossip.lease_length_ignored");
+            log::defer(move || {
+                tracing::warn!(?configured, ?in_force, advice, "gossip.lease_length_ignored")
+            });
         }
     }
 }

@@ -17,6 +17,7 @@ use crate::core::types::quorum_status::Denial;
 use crate::core::types::view::{Epoch, LeaseName};
 use crate::driver::shared_status::{LeaseCell, SharedStatus};
 use crate::input_error::CommandError;
+use crate::log;
 
 /// All lease handles and pending requests. Dropping this invalidates the handles.
 #[derive(Debug)]
@@ -149,7 +150,8 @@ impl Leases {
             if cell.watchdog_deadline().is_some_and(|at| Some(at) <= now) {
                 cell.invalidate();
                 let advice = "its owner did not check the lease in time: see whether it hangs";
-                tracing::warn!(%lease, advice, "gossip.lease_neglected");
+                let lease = lease.clone();
+                log::defer(move || tracing::warn!(%lease, advice, "gossip.lease_neglected"));
             }
             let held = core.quorum().holds(lease) == Some(cell.token());
             if held && !cell.is_invalid() {
@@ -230,7 +232,8 @@ impl Leases {
             !returned && !self.cells.contains_key(*lease) && !waits
         });
         let Some(lease) = stray.map(|(lease, _)| lease.clone()) else { return false };
-        tracing::debug!(%lease, "gossip.stray_lease");
+        let name = lease.clone();
+        log::defer(move || tracing::debug!(lease = %name, "gossip.stray_lease"));
         // False or an error means that there is nothing left to release.
         core.release(self.status.now(), &lease) == Ok(true)
     }

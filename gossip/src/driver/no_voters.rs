@@ -5,6 +5,7 @@ use std::time::Duration;
 use crate::core::Node as Core;
 use crate::core::node::holder::LeaseWait;
 use crate::core::types::time::Now;
+use crate::log;
 
 /// In heartbeat intervals: a node that has just joined a cluster with voters has received a view by
 /// then. With less, such a node would warn without cause, and with more, the user would wait longer
@@ -31,7 +32,10 @@ impl NoVotersWarning {
             if self.logged || now.boot < since + DELAY_INTERVALS * core.config().interval() {
                 return false;
             }
-            tracing::warn!(%lease, advice = %LeaseWait::NoVoters, "gossip.lease_needs_voters");
+            let lease = lease.clone();
+            log::defer(
+                move || tracing::warn!(%lease, advice = %LeaseWait::NoVoters, "gossip.lease_needs_voters"),
+            );
             self.logged = true;
             return true;
         }

@@ -2,6 +2,8 @@
 
 use std::time::Duration;
 
+use crate::log;
+
 /// The least time between two warnings. They are repeated, so that the log shows whether it lasts.
 const LOG_INTERVAL: Duration = Duration::from_secs(600);
 
@@ -16,7 +18,7 @@ impl OverloadLog {
             self.next = now + LOG_INTERVAL;
             let advice = "this node has limited its traffic, and detects failures later: look for \
                           packet loss, a full link or a busy CPU";
-            tracing::warn!(advice, "gossip.overloaded");
+            log::defer(move || tracing::warn!(advice, "gossip.overloaded"));
         }
     }
 }

@@ -13,6 +13,7 @@ use super::error::StartError;
 use super::seed_parsing::Seed;
 use crate::driver::dns::{Answers, Names};
 use crate::driver::net::socket::is_own;
+use crate::log;
 
 /// How long a starting node waits for slow names if it already has the address of another seed.
 /// With less, it would often start without some seeds. With more, one silent name server would
@@ -100,8 +101,10 @@ impl Seeds {
         let mut pause = RETRY_MIN;
         while !resolved.decides_start() {
             resolved.warn();
-            tracing::warn!(waiting_for = ?resolved.pending, retry_in = ?pause, "no seed can be \
-                resolved");
+            log::defer(move || {
+                tracing::warn!(waiting_for = ?resolved.pending, retry_in = ?pause, "no seed can be \
+                resolved")
+            });
             resolved = self.wait_until(pause, Resolved::decides_start).await;
             if !resolved.decides_start() {
                 self.look_up();
@@ -109,7 +112,7 @@ impl Seeds {
             pause = (2 * pause).min(RETRY_MAX);
         }
         if let Some(problem) = self.loopback_problem(&resolved.others) {
-            tracing::warn!(%problem, "gossip.loopback_address");
+            log::defer(move || tracing::warn!(%problem, "gossip.loopback_address"));
         }
         match resolved.foreign.pop() {
             Some(error) if resolved.others.is_empty() => Err(error),
@@ -256,10 +259,12 @@ impl Resolved {
     /// Logs the seeds that cannot be used.
     fn warn(&self) {
         if !self.failed.is_empty() {
-            tracing::warn!(seeds = ?self.failed, "gossip.seed_unresolved");
+            let seeds = self.failed.clone();
+            log::defer(move || tracing::warn!(?seeds, "gossip.seed_unresolved"));
         }
         for problem in &self.foreign {
-            tracing::warn!(%problem, "gossip.seed_family");
+            let problem = problem.to_string();
+            log::defer(move || tracing::warn!(%problem, "gossip.seed_family"));
         }
     }
 }

@@ -4,6 +4,7 @@ use tokio::sync::watch;
 
 use crate::core::Node as Core;
 use crate::core::state::{Flushed, Snapshot, Status};
+use crate::log;
 
 #[derive(Debug, Clone, Default)]
 pub(crate) struct Published {
@@ -45,7 +46,8 @@ impl StateFeed {
                     "its state does not arrive: check that datagrams of 1,200 bytes pass in both \
                      directions, and that the link is not overloaded"
                 };
-                tracing::warn!(%member, advice, "gossip.state_stale");
+                let member = member.clone();
+                log::defer(move || tracing::warn!(%member, advice, "gossip.state_stale"));
             }
         }
     }

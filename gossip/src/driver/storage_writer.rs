@@ -14,6 +14,7 @@ use crate::core::consensus::quorum::Durable;
 use crate::core::types::identity::StorageId;
 use crate::core::{Node as Core, Now};
 use crate::driver::disk_thread::Worker;
+use crate::log;
 
 /// The time from a failed write to the next attempt. With more, a single failure could let the
 /// vouchers of a default lease expire. Less keeps a broken disk busier.
@@ -139,9 +140,12 @@ impl StorageWriter {
         match &outcome {
             Err(error) if !self.is_failing => {
                 let source = std::error::Error::source(error).map(ToString::to_string);
-                tracing::error!(%error, source, "gossip.storage_failed");
+                let error = error.to_string();
+                log::defer(move || tracing::error!(%error, source, "gossip.storage_failed"));
             }
-            Ok(_) if self.is_failing => tracing::info!("gossip.storage_recovered"),
+            Ok(_) if self.is_failing => {
+                log::defer(move || tracing::info!("gossip.storage_recovered"))
+            }
             _ => {}
         }
         self.is_failing = outcome.is_err();

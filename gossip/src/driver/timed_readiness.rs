@@ -8,6 +8,7 @@ use std::time::Duration;
 use crate::Metadata;
 use crate::core::{Node as Core, Now};
 use crate::error::SetError;
+use crate::log;
 
 /// Nodes of every release take any value but `false` for ready. This one is as long as `false`, so
 /// the expiry never fails for lack of room in the metadata.
@@ -49,7 +50,7 @@ impl TimedReadiness {
         let expired = core.set_metadata(now, Metadata::READY, "false");
         if expired.is_ok() {
             let advice = "the application has not renewed its readiness: check whether it runs";
-            tracing::warn!(advice, "gossip.readiness_expired");
+            log::defer(move || tracing::warn!(advice, "gossip.readiness_expired"));
         }
     }
 }

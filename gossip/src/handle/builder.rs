@@ -42,8 +42,8 @@ const DSCP_MAX: u8 = 63;
 #[must_use]
 pub struct Builder {
     pub(super) config: ConfigBuilder,
-    /// The named voters that a later call of `configure` has removed from `config`.
-    discarded_voters: Vec<String>,
+    /// The cluster name that was given first. The settings must not have another.
+    pub(super) cluster: String,
     pub(super) name: String,
     pub(crate) platform: Platform,
     pub(super) socket: SocketOptions,
@@ -66,8 +66,8 @@ pub struct Builder {
 impl Builder {
     pub(super) fn new(cluster: String, name: String) -> Self {
         Self {
-            config: Config::builder(cluster),
-            discarded_voters: Vec::new(),
+            config: Config::builder(&cluster),
+            cluster,
             name,
             platform: Platform::default(),
             transport: None,
@@ -90,16 +90,6 @@ impl Builder {
             exit: ExitOptions::default(),
             #[cfg(feature = "faults")]
             faults: None,
-        }
-    }
-
-    /// This waits for the start, by which time the program has installed its subscriber.
-    pub(super) fn warn_of_discarded_voters(&self) {
-        if !self.discarded_voters.is_empty() {
-            let advice = "`configure` has replaced the voters that were named before it: call \
-                          `configure` first, or name the voters in the settings that it returns";
-            let (discarded, voters) = (&self.discarded_voters, self.config.named_voters());
-            tracing::warn!(?discarded, ?voters, advice, "gossip.voters_discarded");
         }
     }
 }
@@ -247,7 +237,6 @@ impl Builder {
     /// a [`data_dir`](Self::data_dir). See [`ConfigBuilder::voters`].
     pub fn voters(mut self, names: impl IntoIterator<Item = impl Into<String>>) -> Self {
         self.config = self.config.voters(names);
-        self.discarded_voters.clear();
         self
     }
 
@@ -359,10 +348,9 @@ impl Builder {
 impl Builder {
     /// Changes the node's intervals, thresholds and limits.
     ///
-    /// The result of `choose` replaces all these settings, including the cluster's name, the
-    /// [`voters`](Self::voters) and the [`lease`](Self::lease) length. So if it ignores its
-    /// argument and returns settings from a file, call `configure` before the other methods. If
-    /// named voters are lost in this way, the node logs `gossip.voters_discarded` when it starts.
+    /// `choose` may also ignore its argument, and return settings from a file. Whatever those leave
+    /// unset keeps its earlier value, such as the [`voters`](Self::voters) or the
+    /// [`lease`](Self::lease) length. If they name another cluster, the start fails.
     ///
     /// ```
     /// use std::time::Duration;
@@ -373,9 +361,7 @@ impl Builder {
     /// # drop(node);
     /// ```
     pub fn configure(mut self, choose: impl FnOnce(ConfigBuilder) -> ConfigBuilder) -> Self {
-        self.discarded_voters.extend_from_slice(self.config.named_voters());
-        self.config = choose(self.config);
-        self.discarded_voters.retain(|name| !self.config.named_voters().contains(name));
+        self.config = choose(self.config.clone()).on_top_of(self.config);
         self
     }
 

@@ -154,18 +154,16 @@ impl Node {
         self.ask(|core, _| core.member_health()).await
     }
 
-    /// The other members that are running and are not suspected ([`Member::takes_work`]). This
-    /// works even while a majority of the voters is down.
+    /// The members of a new default [`pool`](Self::pool), without this node: those that are
+    /// running, ready, not draining and not kept out. This works even while a majority of the
+    /// voters is down.
     ///
-    /// The call scans all members, and ignores readiness and draining. To route requests, use a
-    /// [`pool`](Self::pool).
+    /// The call scans all members. To route requests, build a pool once instead.
     pub async fn workers(&self) -> Result<Vec<Member>, Stopped> {
-        let own = self.id().clone();
+        let (pool, own) = (self.pool().build_unchecked().await?.snapshot(), self.id().clone());
         self.ask(move |core, _| {
-            let members = core.reachable_members();
-            members
-                .filter(|member| member.takes_work() && member.record.identity.id != own)
-                .collect()
+            let others = pool.iter().filter(|peer| *peer.id() != own);
+            others.filter_map(|peer| core.member(peer.id())).collect()
         })
         .await
     }

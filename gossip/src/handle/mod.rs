@@ -49,8 +49,6 @@ mod pool;
 
 #[cfg(feature = "tower")]
 mod discover;
-#[cfg(feature = "tower")]
-mod reconnect;
 #[cfg(feature = "stream")]
 mod stream;
 
@@ -58,15 +56,13 @@ pub use builder::Builder;
 pub use clock::Clock;
 pub use diagnostics::HeldOpinion;
 #[cfg(feature = "tower")]
-pub use discover::Discover;
+pub use discover::{Discover, Endpoint};
 pub use error::NodeError;
 pub use events::Events;
 pub use lease::{Expired, HolderWatch, Lease, Permit};
 pub use lifecycle::LeaveOutcome;
 pub use members::Watch;
 pub use pool::{Changes, Pool, PoolBuilder};
-#[cfg(feature = "tower")]
-pub use reconnect::{Endpoint, Reconnecting};
 #[cfg(feature = "stream")]
 pub use stream::{ChangeStream, EventStream, MemberStream};
 pub use voters::ViewWatch;

@@ -64,7 +64,8 @@ impl PoolBuilder {
         Self { hold: Some(hold), ..self }
     }
 
-    /// Creates the pool, which starts with the current members.
+    /// Creates the pool, which starts with the current members. It is empty until the node has
+    /// joined its cluster, which is when [`Node::ready`] first returns.
     ///
     /// The node keeps updating each pool until its last clone is dropped. So build a pool once and
     /// clone it, instead of building one for each request.
@@ -73,8 +74,12 @@ impl PoolBuilder {
     ///
     /// [`NodeError::Metadata`] if a condition has a key or a value that no member could have.
     pub async fn build(self) -> Result<Pool, NodeError> {
+        self.filter.check()?;
+        Ok(self.build_unchecked().await?)
+    }
+
+    pub(super) async fn build_unchecked(self) -> Result<Pool, Stopped> {
         let Self { node, filter, hold } = self;
-        filter.check()?;
         let tracker = Box::new(match hold {
             Some(hold) => Tracker::new(node.id().clone(), filter, hold),
             None => Tracker::with_default_hold(node.id().clone(), filter),

@@ -24,6 +24,7 @@ use crate::driver::shared_status::SharedStatus;
 use crate::driver::store_thread::StoreThread;
 use crate::driver::write_queue::WRITES_MAX;
 use crate::driver::{self, Handles, Launch, Status};
+use crate::error::ConfigError;
 use crate::{Config, Metadata, NodeId};
 
 /// The capacity of the command queue. Callers wait while it is full, so the value matters little.
@@ -171,12 +172,18 @@ impl Builder {
         own_thread: bool,
         handover: Option<Handover>,
     ) -> Result<(Node, impl Future<Output = ()> + Send + use<>), StartError> {
+        if self.platform.is_virtual() {
+            crate::log::write_directly_on_this_thread();
+        }
         // Check the options first, so that a mistake in them is reported before the node takes its
         // port or its directory.
         let runtime = usable_runtime(!self.platform.is_virtual()).ok_or(StartError::Runtime)?;
+        if self.config.cluster() != self.cluster {
+            let configured = self.config.cluster().to_owned();
+            return Err(ConfigError::TwoClusters { given: self.cluster, configured }.into());
+        }
         let config = self.config.clone().sealed(self.key_file.is_some()).build()?;
         let id = NodeId::new(&self.name)?;
-        self.warn_of_discarded_voters();
         if self.store.is_some() {
             let has_addr = !self.socket.bind.ip().is_unspecified()
                 || self.advertise.is_some()
@@ -187,8 +194,19 @@ impl Builder {
             return Err(StartError::Voter { name: id });
         }
         let mut metadata = Metadata::default();
-        for (key, value) in &self.metadata {
+        let (status, entries): (Vec<_>, Vec<_>) =
+            self.metadata.iter().partition(|(key, _)| Metadata::is_status(key));
+        for (key, value) in entries {
             metadata.set(key, value)?;
+        }
+        let mut displacing = Vec::new();
+        for (key, value) in status {
+            match metadata.set(key, value) {
+                Err(error) if error.is_lack_of_room() => {
+                    displacing.push((key.clone(), value.clone()))
+                }
+                outcome => _ = outcome?,
+            }
         }
         let seeds = self.seeds.iter().map(|s| s.parse()).collect::<Result<Vec<Seed>, _>>()?;
 
@@ -258,6 +276,7 @@ impl Builder {
             seeds,
             resolved,
             metadata,
+            displacing,
             link,
             has_udp_socket,
             capacity,

@@ -19,8 +19,9 @@ impl Node {
     }
 
     /// Sends a small best-effort message to all members, for example to invalidate a cache entry.
-    /// Each receives it at most once as [`Event::Told`](crate::Event::Told), in no particular
-    /// order, within a few heartbeat intervals.
+    /// Each incarnation of a member receives it at most once as
+    /// [`Event::Told`](crate::Event::Told), in no particular order, within a few heartbeat
+    /// intervals.
     ///
     /// **A member may miss it** if it is partitioned, paused or starting, or if the cluster
     /// broadcasts many messages at once. Packet loss has little effect (see `docs/measured.md`).

@@ -7,7 +7,7 @@ pub mod report;
 mod text;
 
 #[cfg(feature = "tokio")]
-pub(crate) use text::event::{log_missing_voters, log_problem};
+pub(crate) use text::event::{advice, routine_event};
 
 use crate::core::consensus::quorum::Voters;
 use crate::core::types::view::Epoch;

@@ -78,10 +78,10 @@ pub struct NodeOptions {
     /// can join, or read or send messages. `gossipd keys new` generates a key
     #[arg(long, value_name = "FILE")]
     keys: Option<PathBuf>,
-    /// Allow a --bind address that other hosts can reach without --keys. Only on a network that you
-    /// trust
+    /// Allow a --bind address that other hosts can reach without --keys, and a password for etcd
+    /// without TLS. Only on a network that you trust
     #[arg(long)]
-    insecure: bool,
+    pub insecure: bool,
     /// How long a lease lasts unless the voters renew it, and also how long they wait before they
     /// declare a silent member dead. Use the same value on all initial voters. A voter raises a
     /// shorter length that is in force. To lower it, use `gossipd lease length` [default: 10

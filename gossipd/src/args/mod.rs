@@ -52,8 +52,8 @@ pub(crate) struct Run {
     #[arg(long, value_name = "DURATION", value_parser = duration)]
     pub(crate) pool_hold: Option<Duration>,
     /// What to log on standard error: a level (error, warn, info, debug) or a filter such as
-    /// warn,gossipd=info
-    #[arg(long, value_name = "FILTER", default_value = "warn,gossipd=info")]
+    /// info,gossip::incidents=warn
+    #[arg(long, value_name = "FILTER", default_value = "info")]
     pub(crate) log: String,
 }
 
@@ -104,7 +104,7 @@ impl Run {
     pub(crate) fn builder(&self) -> Result<Builder, Failure> {
         // `client_leases` suspends this while a client holds a lease.
         let builder = self.node.builder().release_on_exit(true);
-        Ok(match self.store.open(Some(&self.node.cluster))? {
+        Ok(match self.store.open(Some(&self.node.cluster), self.node.insecure)? {
             Some(store) => builder.store(store),
             None => builder,
         })

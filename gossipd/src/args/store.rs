@@ -58,13 +58,17 @@ impl StoreOptions {
 
     /// Checks the options and reads the files that they name. It does not connect. `None` without
     /// `--store`.
-    pub(crate) fn open(&self, cluster: Option<&str>) -> Result<Option<AnyStore>, Failure> {
+    pub(crate) fn open(
+        &self,
+        cluster: Option<&str>,
+        insecure: bool,
+    ) -> Result<Option<AnyStore>, Failure> {
         let store = match self.location(cluster)? {
             None => return Ok(None),
             Some(Location::Kubernetes { lease }) => Kubernetes::in_cluster(&lease)
                 .map(|store| AnyStore::Kubernetes(Box::new(store.show_holder_of(SHOWN_LEASE)))),
             Some(Location::Etcd { endpoints, key }) => {
-                self.etcd(endpoints, key).map(Box::new).map(AnyStore::Etcd)
+                self.etcd(endpoints, key, insecure).map(Box::new).map(AnyStore::Etcd)
             }
         };
         store.map(Some).map_err(|error| Failure::Arguments(format!("--store: {error}")))
@@ -110,8 +114,8 @@ impl StoreOptions {
         Ok(location)
     }
 
-    fn etcd(&self, endpoints: &str, key: &str) -> Result<Etcd, SetupError> {
-        let mut etcd = Etcd::new(endpoints.split(','), key)?;
+    fn etcd(&self, endpoints: &str, key: &str, insecure: bool) -> Result<Etcd, SetupError> {
+        let mut etcd = Etcd::new(endpoints.split(','), key)?.insecure(insecure);
         if let Some(authorities) = &self.etcd_ca {
             let mut tls = Tls::new(authorities);
             if let (Some(cert), Some(key)) = (&self.etcd_cert, &self.etcd_key) {
@@ -191,7 +195,7 @@ mod tests {
                 "or remove them",
             ),
         ] {
-            let error = options.open(None).expect_err(advice).to_string();
+            let error = options.open(None, false).expect_err(advice).to_string();
             assert!(error.contains(advice) && !error.contains("secret"), "{error}");
         }
     }

@@ -16,6 +16,7 @@ use std::time::Duration;
 
 use gossip::Node;
 use gossip::lease::{Epoch, LeaseName};
+use gossip::log;
 use tokio::sync::{mpsc, watch};
 use tokio::time::sleep;
 
@@ -305,8 +306,11 @@ impl ClientLease {
             () = self.watchdog_expiry() => {}
         }
         if self.has_watchdog_expired() {
-            tracing::warn!(lease = %self.name(), "the holder has not checked the lease within its \
-                watchdog's time, so the lease is released: find out why the holder hangs");
+            let lease = self.name().clone();
+            log::defer(move || {
+                tracing::warn!(%lease, "the holder has not checked the lease within its \
+                watchdog's time, so the lease is released: find out why the holder hangs")
+            });
             let length = length.unwrap_or(KEEP_MIN);
             let recall = self.line(HeldState::Recalled, length, Duration::ZERO, Moment::now());
             stream.out.send(recall).await;

@@ -7,7 +7,7 @@ use tokio::time::sleep;
 
 use super::Shell;
 use super::outage::{self, Stakes};
-use crate::answer::Own;
+use crate::answer::{Own, StateSizes};
 use crate::failure::Failure;
 
 /// The leases are running out while this command waits.
@@ -28,6 +28,11 @@ pub(crate) async fn run(shell: &Shell) -> Result<(), Failure> {
                 lease.as_str()
             ));
         }
+    }
+    if has_state(shell).await {
+        outage::warn(
+            "A handover does not keep this member's keys in `gossipd state`: set them again.",
+        );
     }
     let keeps_leases = !stakes.leases.is_empty() && !stakes.has_store;
     if keeps_leases {
@@ -59,4 +64,15 @@ pub(crate) async fn run(shell: &Shell) -> Result<(), Failure> {
         stakes.explain_released_leases(shell);
     }
     shell.done(&answer)
+}
+
+/// Whether this member has set any keys, as far as the agent can tell now.
+async fn has_state(shell: &Shell) -> bool {
+    let ask = async {
+        let mut agent = shell.agent().await?;
+        let own: Own = agent.get("/v1/self").await?.parse()?;
+        let StateSizes { members } = agent.get("/v1/state").await?.parse()?;
+        Ok::<_, Failure>(members.iter().any(|of| of.node == own.node && of.keys > 0))
+    };
+    ask.await.unwrap_or(false)
 }

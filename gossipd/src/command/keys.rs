@@ -3,6 +3,7 @@
 use base64ct::{Base64, Encoding as _};
 use clap::Subcommand;
 use gossip::report::Report;
+use rustix::fs::{FileType, Mode, fchmod, fstat};
 
 use super::Shell;
 use crate::failure::Failure;
@@ -22,6 +23,8 @@ impl Keys {
         if matches!(self, Self::New) {
             // In base64, nothing has to be escaped.
             let key = new()?;
+            close_output_to_others()
+                .map_err(Failure::system("cannot keep other users from reading the key"))?;
             return print::line(if shell.json {
                 format!(r#"{{"key":"{key}"}}"#)
             } else {
@@ -46,6 +49,18 @@ impl Keys {
             _ => "the agent's answer is of another release".to_owned(),
         })
     }
+}
+
+/// A file that the shell has created for standard output is usually readable by everyone. Its group
+/// keeps its permissions, because that may be how the agent reads it.
+fn close_output_to_others() -> rustix::io::Result<()> {
+    let output = std::io::stdout();
+    let mode = fstat(&output)?.st_mode;
+    let permissions = Mode::from_raw_mode(mode);
+    if FileType::from_raw_mode(mode).is_file() && permissions.intersects(Mode::RWXO) {
+        fchmod(&output, permissions - Mode::RWXO)?;
+    }
+    Ok(())
 }
 
 fn new() -> Result<String, Failure> {

@@ -119,6 +119,10 @@ impl Lease {
                 )));
             }
             Self::List => {
+                if !shell.agent().await?.get("/v1/self").await?.parse::<crate::answer::Own>()?.ready
+                {
+                    return Err(Failure::Refused(crate::answer::Problem::joining()));
+                }
                 let answer = shell.agent().await?.get("/v1/leases").await?;
                 shell.print(&answer, |leases| table(&leases).to_string())?;
             }

@@ -23,7 +23,7 @@ pub(crate) async fn run(shell: &Shell) -> Result<(), Failure> {
         stakes.warn_of_majority(UNTIL_BACK);
     }
     for held in leases.iter().filter(|lease| lease.held_here) {
-        eprintln!("waiting until the holder of lease {} has finished", plain(held.lease.as_str()));
+        note!("waiting until the holder of lease {} has finished", plain(held.lease.as_str()));
     }
     shell.agent().await?.call(Method::POST, "/v1/leave", None::<&()>).await?;
     let mut vote_not_handed_over = false;
@@ -33,13 +33,13 @@ pub(crate) async fn run(shell: &Shell) -> Result<(), Failure> {
             match answer.parse::<crate::answer::EventRecord>()?.line.report {
                 Report::Stopped { node, reason, unconfirmed, .. } => (node, reason, unconfirmed),
                 Report::VoteNotHandedOver { message, .. } => {
-                    eprintln!("{}", plain(&message));
+                    note!("{}", plain(&message));
                     stakes.warn_of_majority(UNTIL_BACK);
                     vote_not_handed_over = true;
                     continue;
                 }
                 Report::StateNotHandedOver { message, .. } => {
-                    eprintln!("{}", plain(&message));
+                    note!("{}", plain(&message));
                     continue;
                 }
                 _ => continue,

@@ -62,7 +62,7 @@ impl Shell {
     /// scripts compare the standard output.
     pub(crate) fn explain(&self, text: &str) {
         if !self.json {
-            eprintln!("{}", print::plain(text));
+            note!("{}", print::plain(text));
         }
     }
 

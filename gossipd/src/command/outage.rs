@@ -70,7 +70,7 @@ impl Stakes {
 /// Unlike an explanation, a warning is also printed with `--json`, because scripts cause outages
 /// too.
 pub(super) fn warn(text: &str) {
-    eprintln!("warning: {}", plain(text));
+    note!("warning: {}", plain(text));
 }
 
 fn why_needed(own: &NodeId, votes: &Report) -> Option<String> {

@@ -125,7 +125,7 @@ impl Holder {
     }
 }
 
-/// Prints each item of a stream, until the agent ends.
+/// Prints each item of a stream, and fails when the agent ends.
 async fn follow<T: DeserializeOwned>(
     shell: &Shell,
     path: &str,
@@ -141,5 +141,5 @@ async fn follow<T: DeserializeOwned>(
             print::line(last.insert(text))?;
         }
     }
-    Ok(())
+    Err(Failure::AgentStopped)
 }

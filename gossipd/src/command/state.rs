@@ -49,12 +49,15 @@ pub(crate) enum StateCommand {
         wait: Option<Duration>,
     },
     /// Print a member's value, byte for byte unless the output is a terminal. Status 1 if there is
-    /// no such key
+    /// no such key, or if the process that wrote it is gone
     Get {
         /// Name of the member
         node: NodeId,
         #[arg(value_parser = NonEmptyStringValueParser::new())]
         key: String,
+        /// Also print the last value of a member that is dead, unreachable, restarted or has left
+        #[arg(long)]
+        include_gone: bool,
     },
     /// Remove a key of this member
     Remove {
@@ -97,7 +100,7 @@ impl StateCommand {
                 }
                 let answer = agent.put_bytes(&path, value).await?;
                 if answer.parse::<Written>()?.copied == Some(false) {
-                    eprintln!("warning: the key has no copy, because this is the only member");
+                    note!("warning: the key has no copy, because this is the only member");
                 }
                 // Scripts write keys all the time, and would fill their logs.
                 if io::stderr().is_terminal() {
@@ -109,7 +112,7 @@ impl StateCommand {
                 let path = format!("/v1/state/{}", in_path(&key));
                 shell.done(&shell.agent().await?.call(Method::DELETE, &path, None::<&()>).await?)
             }
-            Self::Get { node, key } => get(shell, &node, &key).await,
+            Self::Get { node, key, include_gone } => get(shell, &node, &key, include_gone).await,
             Self::List { node: None, .. } => {
                 shell.print(&shell.agent().await?.get("/v1/state").await?, sizes)
             }
@@ -146,8 +149,9 @@ fn read(path: &Path) -> Result<Vec<u8>, Failure> {
     Ok(value)
 }
 
-async fn get(shell: &Shell, node: &NodeId, key: &str) -> Result<(), Failure> {
-    let path = format!("/v1/members/{}/state/{}", in_path(node.as_str()), in_path(key));
+async fn get(shell: &Shell, node: &NodeId, key: &str, include_gone: bool) -> Result<(), Failure> {
+    let (node, key_in_path) = (in_path(node.as_str()), in_path(key));
+    let path = format!("/v1/members/{node}/state/{key_in_path}?include-gone={include_gone}");
     let Answer(value) = shell.agent().await?.get(&path).await?;
     if shell.json {
         print::line(serde_json::to_string(&Entry::new(key, &value)).unwrap_or_default())
@@ -178,7 +182,7 @@ async fn watch(shell: &Shell, prefix: &str) -> Result<(), Failure> {
         };
         print::line(plain(&text))?;
     }
-    Ok(())
+    Err(Failure::AgentStopped)
 }
 
 fn sizes(StateSizes { members }: StateSizes) -> String {
@@ -196,7 +200,7 @@ fn sizes(StateSizes { members }: StateSizes) -> String {
 
 fn entries(Entries { status, entries }: Entries) -> String {
     if status != "live" {
-        eprintln!("warning: this copy is {}, and may be out of date", plain(&status));
+        note!("warning: this copy is {}, and may be out of date", plain(&status));
     }
     let mut table = Table::new(&["key", "value"]);
     for entry in entries {

@@ -27,6 +27,9 @@ pub(crate) enum Store {
         /// Name of the cluster, for --store kubernetes
         #[arg(long)]
         cluster: Option<String>,
+        /// Allow etcd's password to be sent to other hosts without TLS
+        #[arg(long)]
+        insecure: bool,
         #[command(flatten)]
         options: Box<StoreOptions>,
     },
@@ -47,7 +50,9 @@ pub(crate) async fn run(command: Option<Store>, shell: &Shell) -> Result<(), Fai
         None => {
             shell.print(&shell.agent().await?.get("/v1/store").await?, |status| describe(&status))
         }
-        Some(Store::Init { cluster, options }) => init(shell, &options, cluster.as_deref()).await,
+        Some(Store::Init { cluster, insecure, options }) => {
+            init(shell, &options, cluster.as_deref(), insecure).await
+        }
         Some(Store::TakeOver { .. }) => take_over(shell).await,
     }
 }
@@ -86,8 +91,13 @@ fn describe(status: &answer::Store) -> String {
     table.to_string()
 }
 
-async fn init(shell: &Shell, options: &StoreOptions, cluster: Option<&str>) -> Result<(), Failure> {
-    let store = options.open(cluster)?;
+async fn init(
+    shell: &Shell,
+    options: &StoreOptions,
+    cluster: Option<&str>,
+    insecure: bool,
+) -> Result<(), Failure> {
+    let store = options.open(cluster, insecure)?;
     let mut store = store.ok_or_else(|| {
         Failure::Arguments("name the store with --store, as for `run`".to_owned())
     })?;
@@ -122,7 +132,7 @@ async fn take_over(shell: &Shell) -> Result<(), Failure> {
             .as_ref()
             .and_then(|takeover| Duration::try_from_secs_f64(takeover.remaining?).ok());
         if let Some(remaining) = remaining.filter(|remaining| *remaining > longest_wait) {
-            eprintln!(
+            note!(
                 "waiting {:.0} s, until the leases that the voters have renewed have expired",
                 remaining.as_secs_f64()
             );

@@ -64,7 +64,7 @@ async fn change(shell: &Shell, mut voters: Vec<String>) -> Result<(), Failure> {
     let events = shell.agent().await?.outcomes().await?;
     let wanted = answer::Voters { voters: voters.clone() };
     shell.agent().await?.call(Method::PUT, "/v1/voters", Some(&wanted)).await?;
-    eprintln!(
+    note!(
         "waiting until the voters have decided the change. The request stands for a minute, also \
          if you end this command"
     );
@@ -106,7 +106,7 @@ async fn outcome(mut events: Lines, voters: &[String], same: bool) -> Result<(),
             }
             Report::VotersAwaited { names, message, .. } => {
                 let names: Vec<_> = names.iter().map(|name| plain(name.as_str())).collect();
-                eprintln!("waiting for {}: {}", names.join(", "), plain(&message));
+                note!("waiting for {}: {}", names.join(", "), plain(&message));
             }
             Report::RequestDenied { reason: DenialReason::Unchanged, .. } => return Ok(()),
             Report::RequestDenied { reason, .. } => {

@@ -39,23 +39,24 @@ enum Until {
     Voters,
     /// Until the named node is a member that can receive requests
     Member { name: String },
-    /// Until the named node is not a member: it is dead, has left, was forgotten or is unknown
+    /// Until the named node is not a member: it is dead, has left or was forgotten. Status 68 if
+    /// the cluster does not know the name
     Gone { name: String },
 }
 
 impl Wait {
     pub(crate) async fn run(&self, shell: &Shell) -> Result<(), Failure> {
         let deadline = Deadline::after(self.timeout);
-        let mut announced = false;
+        let (mut announced, mut was_known) = (false, false);
         loop {
-            let reason = match self.until.follow(shell, deadline).await {
+            let reason = match self.until.follow(shell, deadline, &mut was_known).await {
                 Ok(Some(answer)) => return shell.done(&answer),
                 Ok(None) => self.until.missing(),
                 Err(failure) if failure.is_temporary() => {
                     if matches!(failure, Failure::NoAgent { .. })
                         && !std::mem::replace(&mut announced, true)
                     {
-                        eprintln!("waiting for an agent at {}", shell.socket.display());
+                        note!("waiting for an agent at {}", shell.socket.display());
                     }
                     failure.to_string()
                 }
@@ -94,18 +95,23 @@ impl Until {
 
     /// Checks the condition after each event of one agent. `None` if that agent ends, or the
     /// deadline passes.
-    async fn follow(&self, shell: &Shell, deadline: Deadline) -> Result<Option<Answer>, Failure> {
+    async fn follow(
+        &self,
+        shell: &Shell,
+        deadline: Deadline,
+        was_known: &mut bool,
+    ) -> Result<Option<Answer>, Failure> {
         let agent = async || Ok::<_, Failure>(shell.agent().await?.until(deadline));
         // The condition is checked even if the agent has no room for another stream.
         let mut events = agent().await?.lines("/v1/events", "application/x-ndjson").await;
         let mut explain_at = matches!(self, Self::Ready).then(|| Instant::now() + EXPLAINED_AFTER);
         loop {
-            let answer = self.check(agent().await?).await?;
+            let answer = self.check(agent().await?, was_known).await?;
             if answer.is_some() || deadline.has_passed() {
                 return Ok(answer);
             }
             if explain_at.is_some_and(|at| Instant::now() >= at) {
-                eprintln!("waiting: {}", self.missing());
+                note!("waiting: {}", self.missing());
                 explain_at = None;
             }
             let Ok(events) = &mut events else { return events.map(|_| None) };
@@ -117,8 +123,13 @@ impl Until {
         }
     }
 
-    /// The answer that shows that the condition holds.
-    async fn check(&self, mut agent: Client) -> Result<Option<Answer>, Failure> {
+    /// The answer that shows that the condition holds. `was_known` remembers that the named node
+    /// has been a member during this wait.
+    async fn check(
+        &self,
+        mut agent: Client,
+        was_known: &mut bool,
+    ) -> Result<Option<Answer>, Failure> {
         if matches!(self, Self::Voters) {
             return healthy_voters(agent).await;
         }
@@ -131,13 +142,16 @@ impl Until {
         let wants_member = matches!(self, Self::Member { .. });
         match agent.get(&format!("/v1/members/{}", in_path(name))).await {
             Ok(answer) => {
+                *was_known = true;
                 let about: About = answer.parse()?;
                 let is_so = if wants_member { about.usable } else { about.addr.is_none() };
                 Ok(is_so.then_some(answer))
             }
-            Err(Failure::Refused(problem)) if problem.is_not_found() => {
-                Ok((!wants_member).then(|| Answer("{}".into())))
-            }
+            Err(Failure::Refused(problem)) if problem.is_not_found() => match self {
+                Self::Gone { .. } if *was_known => Ok(Some(Answer("{}".into()))),
+                Self::Gone { .. } => Err(Failure::UnknownNode(name.clone())),
+                _ => Ok(None),
+            },
             Err(failure) => Err(failure),
         }
     }

@@ -32,6 +32,9 @@ impl Watch {
                 print_event(shell, &line)?;
             }
         }
+        if !self.past {
+            return Err(Failure::AgentStopped);
+        }
         past.iter().try_for_each(|line| print_event(shell, line))
     }
 }

@@ -16,8 +16,8 @@ use crate::time;
 #[derive(Debug, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub(super) struct Wanted {
-    /// Those after this one. `Last-Event-ID` overrides it, and `all`: an `EventSource` reconnects
-    /// to the same URL.
+    /// Those after this one. It overrides `all`. `Last-Event-ID` overrides both: an `EventSource`
+    /// reconnects to the same URL.
     after: Option<EventId>,
     /// All that are kept, before those to come.
     #[serde(default)]
@@ -43,7 +43,8 @@ pub(super) async fn events(
     let last = last
         .map(|id| String::from_utf8_lossy(id.as_bytes()).parse())
         .transpose()
-        .map_err(Problem::invalid)?;
+        .map_err(Problem::invalid)?
+        .or(wanted.after);
     let (format, log) = (watcher.format, agent.event_log());
     let own = agent.node().id().clone();
     let is_wanted = move |entry: &Entry| wanted.opinions.0 || !is_opinion_of_another(entry, &own);
@@ -56,11 +57,7 @@ pub(super) async fn events(
         let past: Vec<u8> = entries.flat_map(|entry| write(format, &entry)).collect();
         return Ok(([(header::CONTENT_TYPE, format.content_type())], past).into_response());
     }
-    let mut reader = if wanted.all.0 && last.is_none() {
-        log.read_all()
-    } else {
-        log.read(last.or(wanted.after))
-    };
+    let mut reader = if wanted.all.0 && last.is_none() { log.read_all() } else { log.read(last) };
     watcher.stream(wanted.keepalive.0, async move |out| {
         while let Some(read) = reader.next().await {
             match read {

@@ -9,7 +9,7 @@ use gossip::voters::{QuorumStatus, StorageState, VoterCondition};
 use serde::Deserialize;
 
 use super::request::{Flag, Params};
-use super::status::{has_quorum, is_ready, own_exclusion, own_metadata};
+use super::status::{has_quorum, own_exclusion, own_metadata};
 use crate::access::ToProbe;
 use crate::answer::{Exclusion, Problem};
 
@@ -50,7 +50,8 @@ pub(super) async fn ready(
         |word, message: &str| Err(Problem::new(StatusCode::SERVICE_UNAVAILABLE, word, message));
     // A member whose voters are lost has nobody to catch up with, and its application need not wait
     // for the takeover.
-    if !is_ready(node).await? && !node.store_status().await?.is_some_and(|store| store.voters_lost)
+    if !agent.has_joined().await?
+        && !node.store_status().await?.is_some_and(|store| store.voters_lost)
     {
         return Err(Problem::joining());
     }

@@ -9,7 +9,7 @@ use axum::extract::{FromRequest, Path, Request};
 use axum::http::{StatusCode, header};
 use axum::response::{IntoResponse as _, Response};
 use gossip::NodeId;
-use gossip::state::{Batch, Change, FlushOutcome, MemberState, Subscription, VALUE_MAX};
+use gossip::state::{Batch, Change, FlushOutcome, MemberState, Status, Subscription, VALUE_MAX};
 use http_body_util::{BodyExt as _, LengthLimitError, Limited};
 use hyper::body::Body as _;
 use serde::Deserialize;
@@ -127,11 +127,13 @@ pub(super) struct AllParams {
 /// The size of each member's state, or with `watch` the stream of all changes.
 pub(super) async fn all(
     ToRead(agent): ToRead,
+    may_read_values: Result<ToUse, Problem>,
     Params(params): Params<AllParams>,
     watcher: Watcher,
 ) -> Result<Response, Problem> {
     let state = agent.node().state();
     if params.watch.0 {
+        may_read_values?;
         let (changes, format) =
             (state.subscribe(params.prefix.unwrap_or_default()), watcher.format);
         return watcher.stream(params.keepalive.0, async move |out| {
@@ -179,7 +181,7 @@ pub(super) struct EntriesParams {
 
 /// One member's keys and values, from one version.
 pub(super) async fn entries(
-    ToRead(agent): ToRead,
+    ToUse(agent): ToUse,
     Named(name): Named,
     Params(EntriesParams { prefix }): Params<EntriesParams>,
 ) -> Result<Response, Problem> {
@@ -204,9 +206,17 @@ async fn list(node: &NodeId, state: &MemberState, prefix: &str, mut parts: Parts
     parts.flush().await
 }
 
+#[derive(Debug, Deserialize)]
+#[serde(deny_unknown_fields, rename_all = "kebab-case")]
+pub(super) struct ValueParams {
+    #[serde(default)]
+    include_gone: Flag,
+}
+
 /// One value, as its bytes.
 pub(super) async fn value(
-    ToRead(agent): ToRead,
+    ToUse(agent): ToUse,
+    Params(params): Params<ValueParams>,
     path: Result<Path<(String, String)>, PathRejection>,
 ) -> Result<Response, Problem> {
     /// Lends the value to the response, so that it is not copied for each reader.
@@ -225,6 +235,13 @@ pub(super) async fn value(
         return Err(Problem::not_found(format!(
             "{node} has no key {key:?} in this member's copy, which is {status}"
         )));
+    }
+    if state.status() == Status::Gone && !params.include_gone.0 {
+        let message = format!(
+            "the process of {node} that wrote the key {key:?} is gone, so the value may be out of \
+             date: to read it all the same, add --include-gone, or ?include-gone"
+        );
+        return Err(Problem::new(StatusCode::GONE, "gone", message));
     }
     // Another member chose these bytes, so a browser must not take them for a page or a script.
     let headers = [
@@ -261,6 +278,7 @@ async fn state_of(agent: &Agent, name: &str) -> Result<(NodeId, MemberState), Pr
 
 /// Until then, "there is none" might only mean that it has not arrived.
 async fn require_caught_up(agent: &Agent) -> Result<(), Problem> {
+    agent.require_joined().await?;
     // The answer is there at once, or not yet.
     Ok(timeout(Duration::ZERO, agent.node().state().caught_up())
         .await

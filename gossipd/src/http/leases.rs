@@ -29,7 +29,10 @@ pub(super) async fn leases(ToRead(agent): ToRead) -> Result<Json<Leases>, Proble
     let Some(view) = agent.node().view().await? else {
         return Ok(Json(Leases { leases: Vec::new(), length: None, awaited_here }));
     };
-    let leases = view.leases().filter_map(|(name, ..)| describe(&agent, &view, name)).collect();
+    let mut leases = Vec::new();
+    for (name, ..) in view.leases() {
+        leases.extend(describe_unless_ended(&agent, &view, name).await?);
+    }
     agent.client_leases().refuse_if_handing_over()?;
     Ok(Json(Leases { leases, length: Some(view.lease_length().as_secs_f64()), awaited_here }))
 }
@@ -55,9 +58,24 @@ pub(super) async fn lease(
             hold.feed_watchdog();
         }
     }
-    let view = agent.node().view().await?;
+    let lease = match agent.node().view().await? {
+        Some(view) => describe_unless_ended(&agent, &view, &name).await?,
+        None => None,
+    };
     agent.client_leases().refuse_if_handing_over()?;
-    view.and_then(|view| describe(&agent, &view, &name)).map(Json).ok_or_else(|| not_held(&name))
+    lease.map(Json).ok_or_else(|| not_held(&name))
+}
+
+/// A member that is cut off does not learn the view in which its own lease has ended.
+async fn describe_unless_ended(
+    agent: &Agent,
+    view: &View,
+    name: &LeaseName,
+) -> Result<Option<Lease>, Problem> {
+    let Some(lease) = describe(agent, view, name) else { return Ok(None) };
+    let is_doubtful = lease.owner == *agent.node().id() && !lease.held_here;
+    let has_ended = is_doubtful && agent.node().holder(name.as_str()).await?.is_none();
+    Ok((!has_ended).then_some(lease))
 }
 
 fn describe(agent: &Agent, view: &View, name: &LeaseName) -> Option<Lease> {

@@ -8,6 +8,7 @@ use std::collections::BTreeMap;
 use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
 
 use axum::http::{Method, Request, StatusCode};
+use gossip::log;
 use percent_encoding::percent_decode_str;
 use rustix::process::{Resource, Rlimit, getrlimit, setrlimit};
 use tokio::sync::{OwnedSemaphorePermit, Semaphore};
@@ -50,10 +51,12 @@ pub(super) fn raise_open_files() {
     if setrlimit(Resource::Nofile, Rlimit { current: Some(raised), maximum }).is_err()
         || raised < OPEN_FILES
     {
-        tracing::warn!(
-            "many clients could use up this process's open files: raise its limit to {OPEN_FILES} \
+        log::defer(move || {
+            tracing::warn!(
+                "many clients could use up this process's open files: raise its limit to {OPEN_FILES} \
              (LimitNOFILE, ulimit -n)"
-        );
+            )
+        });
     }
 }
 

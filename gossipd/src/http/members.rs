@@ -19,6 +19,10 @@ pub(super) async fn members(
     ToRead(agent): ToRead,
     Params(params): Params<Vec<(String, String)>>,
 ) -> Result<Json<Members>, Problem> {
+    // The whole list shows what this member knows, but `usable` is for routing.
+    if params.iter().any(|(name, value)| name == "usable" && value != "false") {
+        agent.require_joined().await?;
+    }
     let (listed, exclusions) = (agent.node().members().await?, agent.exclusions().await?);
     let readings = agent.node().detectors().await?;
     let health = agent.node().member_health().await?;

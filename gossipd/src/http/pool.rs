@@ -7,11 +7,11 @@ use axum::response::{IntoResponse as _, Response};
 use gossip::Node;
 use gossip::lease::LeaseName;
 use gossip::pool::{self, Filter};
+use gossip::voters::QuorumStatus;
 use serde::Deserialize;
 
 use super::json::Json;
 use super::request::{Flag, Named, Params, metadata_filter};
-use super::status::is_ready;
 use super::watch::Watcher;
 use crate::access::ToRead;
 use crate::answer::{LeaseHolder, Peer, Peers, Problem};
@@ -27,7 +27,7 @@ pub(super) async fn pool(
     let (watch, keepalive) =
         (take_flag(&mut params, "watch")?, take_flag(&mut params, "keepalive")?);
     let filter = filter(params, "watch, keepalive")?;
-    require_joined(agent.node()).await?;
+    agent.require_joined().await?;
     let pool = agent.pool().await?.clone();
     let mut members = pool.snapshot().select(&filter);
     if !watch {
@@ -62,7 +62,7 @@ pub(super) async fn placement(
     })?;
     let across_zones = take_flag(&mut params, "across-zones")?;
     let filter = filter(params, "key=KEY, replicas=COUNT, across-zones")?;
-    require_joined(agent.node()).await?;
+    agent.require_joined().await?;
     let members = agent.pool().await?.snapshot().select(&filter);
     Ok(Json(if across_zones {
         peers(agent.node(), members.replicas_across_zones(key).take(count.get()))
@@ -88,12 +88,15 @@ pub(super) async fn holder(
 ) -> Result<Response, Problem> {
     let lease = LeaseName::new(&name)
         .map_err(|error| Problem::invalid(format!("the name of the lease: {error}")))?;
-    require_joined(agent.node()).await?;
+    agent.require_joined().await?;
     let describe = move |holder: Option<gossip::lease::Holder>| LeaseHolder {
         lease: lease.clone(),
         holder: holder.map(Into::into),
     };
     if !params.watch.0 {
+        if matches!(agent.node().quorum_status(), QuorumStatus::Isolated | QuorumStatus::Evicted) {
+            return Err(Problem::isolated());
+        }
         return Ok(Json(describe(agent.node().holder(&name).await?)).into_response());
     }
     let (mut holders, format) = (agent.node().watch_holder(&name).await?, watcher.format);
@@ -105,11 +108,6 @@ pub(super) async fn holder(
             out.send(format.item(&describe(holder))).await;
         }
     })
-}
-
-/// Before it has joined, a member is alone in its pool and would own every key.
-async fn require_joined(node: &Node) -> Result<(), Problem> {
-    if is_ready(node).await? { Ok(()) } else { Err(Problem::joining()) }
 }
 
 fn peers<'a>(node: &Node, peers: impl Iterator<Item = &'a pool::Peer>) -> Peers {

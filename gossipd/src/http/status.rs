@@ -6,7 +6,6 @@ use gossip::pool::Exclusion;
 use gossip::report::{Report, View};
 use gossip::voters::{QuorumStatus, VoterCondition};
 use gossip::{Metadata, Node};
-use tokio::time::timeout;
 
 use super::json::Json;
 use crate::access::ToRead;
@@ -27,7 +26,7 @@ pub(super) async fn own(ToRead(agent): ToRead) -> Result<Json<Own>, Problem> {
         addr: node.addr(),
         addr_lost: is_lost(node.addr()),
         uptime: agent.started().elapsed().as_secs_f64(),
-        ready: is_ready(node).await?,
+        ready: agent.has_joined().await?,
         not_ready: !metadata.is_ready(),
         draining: metadata.is_draining(),
         partially_connected: own_exclusion(&agent).await? == Some(Exclusion::PartiallyConnected),
@@ -61,14 +60,6 @@ pub(super) async fn own_metadata(node: &Node) -> Result<Metadata, Stopped> {
 /// Why the member's own default pool keeps it out, if it does.
 pub(super) async fn own_exclusion(agent: &Agent) -> Result<Option<Exclusion>, Stopped> {
     Ok(agent.exclusions().await?.remove(agent.node().id()))
-}
-
-/// Whether the member has caught up with the cluster since it was started.
-pub(super) async fn is_ready(node: &Node) -> Result<bool, Stopped> {
-    // The answer is there at once, or not yet.
-    timeout(std::time::Duration::ZERO, node.ready())
-        .await
-        .map_or(Ok(false), |ready| ready.map(|()| true))
 }
 
 /// Whether a lease could be granted here. In a large cluster, no majority vouches for a member

@@ -6,6 +6,7 @@ mod agents;
 mod alerts;
 mod commands;
 mod deadlines;
+mod defaults;
 mod deploy;
 mod doctor;
 mod events;

@@ -181,5 +181,5 @@ fn the_agent_logs_an_incident_once() {
     n1.ask(&["leave"]);
     let read = || std::fs::read_to_string(&log).unwrap();
     eventually("the line", || read().contains("leaves gracefully"));
-    assert!(!read().contains("gossip::incidents"), "{}", read());
+    assert_eq!(read().matches("leaves gracefully").count(), 1, "{}", read());
 }

@@ -31,7 +31,7 @@ const OPTIONS: &[(&str, Option<&str>, &str)] = &[
     ("interval", Some("100ms"), "200ms"),
     ("keys", None, "/keys"),
     ("lease-length", Some("1s"), "4s"),
-    ("log", Some("warn,gossipd=info"), "debug"),
+    ("log", Some("info"), "debug"),
     ("meta", None, "k=v,l=w"),
     ("no-icmp", Some("false"), "true"),
     ("not-ready", Some("false"), "true"),

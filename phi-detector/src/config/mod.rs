@@ -23,7 +23,7 @@ use core::time::Duration;
 /// let config = Config::recommended(Duration::from_millis(100));
 /// assert!(PhiDetector::new(config).is_ok());
 ///
-/// let refused = PhiDetector::new(Config::new(Duration::ZERO)).unwrap_err();
+/// let refused = PhiDetector::new(Config::unbounded(Duration::ZERO)).unwrap_err();
 /// assert!(matches!(refused, ConfigError::Duration { field: "interval", .. }));
 /// ```
 ///
@@ -83,9 +83,9 @@ impl Config {
     /// - At the limit the level is at least 4, and it gains at least 2 with each further limit.
     /// - The limit starts at the greater of 5 s and ten intervals, and never falls below that.
     /// - A silence raises it to twice its length, but at most doubles it. Ten outages of an hour in
-    ///   a row raise it from 10 s to two hours, so add [`timeout_max`](Self::timeout_max) if a crash
-    ///   must be noticed within a fixed time. A [local pause](crate::PhiDetector::stalled) is no
-    ///   silence.
+    ///   a row raise it from 10 s to two hours, so add [`timeout_max`](Self::timeout_max) if a
+    ///   crash must be noticed within a fixed time. A [local pause](crate::PhiDetector::stalled) is
+    ///   no silence.
     /// - It halves in 100,000 heartbeats.
     ///
     /// **A level that the limit has raised is no probability.** The limit adds up to one false
@@ -106,7 +106,7 @@ impl Config {
     /// ```
     pub const fn recommended(interval: Duration) -> Self {
         let timeout_min = interval.saturating_mul(5).checked_div(2);
-        Self { timeout_min, has_limit: true, ..Self::new(interval) }
+        Self { timeout_min, has_limit: true, ..Self::unbounded(interval) }
     }
 
     /// Settings **without any bound on the timeout**, for heartbeats that are sent every
@@ -117,12 +117,13 @@ impl Config {
     ///
     /// The interval only sets the scale on which lateness is measured, so the detector tolerates an
     /// error of about a factor of two.
-    pub const fn new(interval: Duration) -> Self {
+    pub const fn unbounded(interval: Duration) -> Self {
         Self { interval: Some(interval), ..Self::learning() }
     }
 
-    /// Settings with which the detector learns the interval. Like those of [`new`](Self::new), they
-    /// have no bounds. Prefer [`recommended`](Self::recommended) where you know the interval.
+    /// Settings with which the detector learns the interval. Like those of
+    /// [`unbounded`](Self::unbounded), they have no bounds. Prefer
+    /// [`recommended`](Self::recommended) where you know the interval.
     ///
     /// The detector estimates the interval from the first 16 gaps. If the interval later changes
     /// lastingly by more than a factor of three, the detector estimates it again and discards what
@@ -198,8 +199,9 @@ impl Config {
     /// interval, and at most 3,650 days.
     ///
     /// Without it, a high threshold can take hundreds of intervals to reach after long outages, and
-    /// with [`new`](Self::new) also at first. Set it to the longest time for which a crash may go
-    /// unnoticed. If the interval is learnt, allow for the longest that the peer may use.
+    /// with [`unbounded`](Self::unbounded) also at first. Set it to the longest time for which a
+    /// crash may go unnoticed. If the interval is learnt, allow for the longest that the peer may
+    /// use.
     ///
     /// Every longer silence of a live peer is a false suspicion, so these can be more frequent than
     /// the threshold predicts. The bound does not change what the detector learns, or its
@@ -211,7 +213,7 @@ impl Config {
     /// use phi_detector::{Config, PhiDetector};
     ///
     /// let second = Duration::from_secs(1);
-    /// let config = Config::new(second).timeout_min(second * 5 / 2).timeout_max(second * 30);
+    /// let config = Config::unbounded(second).timeout_min(second * 5 / 2).timeout_max(second * 30);
     /// let mut detector = PhiDetector::new(config)?;
     /// detector.heartbeat(0, Duration::ZERO);
     /// assert_eq!(detector.deadline(5.0), second * 30);

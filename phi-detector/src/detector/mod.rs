@@ -101,7 +101,7 @@ impl PhiDetector {
     /// use core::time::Duration;
     /// use phi_detector::{Config, PhiDetector};
     ///
-    /// let (second, config) = (Duration::from_secs(1), Config::new(Duration::from_secs(1)));
+    /// let (second, config) = (Duration::from_secs(1), Config::unbounded(Duration::from_secs(1)));
     /// let mut known = PhiDetector::new(config)?;
     /// for seq in 0..1_000 {
     ///     known.heartbeat(seq, second * seq as u32);
@@ -128,7 +128,7 @@ impl PhiDetector {
     /// use core::time::Duration;
     /// use phi_detector::{Config, PhiDetector};
     ///
-    /// let (second, config) = (Duration::from_secs(1), Config::new(Duration::from_secs(1)));
+    /// let (second, config) = (Duration::from_secs(1), Config::unbounded(Duration::from_secs(1)));
     /// let mut detector = PhiDetector::new(config)?;
     /// let mut now = Duration::ZERO;
     /// for _restart in 0..100 {
@@ -257,7 +257,7 @@ impl PhiDetector {
     /// use phi_detector::{Arrival, Config, PhiDetector};
     ///
     /// let second = Duration::from_secs(1);
-    /// let mut detector = PhiDetector::new(Config::new(second).timeout_max(second * 30))?;
+    /// let mut detector = PhiDetector::new(Config::unbounded(second).timeout_max(second * 30))?;
     /// detector.start_watching(second * 100);
     /// assert_eq!(detector.deadline(5.0), second * 130);
     /// assert_eq!(detector.heartbeat(0, second * 110), Arrival::Fresh);
@@ -392,7 +392,7 @@ impl PhiDetector {
     /// use phi_detector::{Config, PhiDetector};
     ///
     /// let second = Duration::from_secs(1);
-    /// let mut detector = PhiDetector::new(Config::new(second))?;
+    /// let mut detector = PhiDetector::new(Config::unbounded(second))?;
     /// for seq in 0..1_000 {
     ///     detector.heartbeat(seq, second * seq as u32);
     /// }

@@ -37,20 +37,22 @@ fn exponential_keeps_the_contract() {
 
 #[test]
 fn calibrated_keeps_the_contract_from_a_cold_start() {
-    contract::check(|| PhiDetector::new(Config::new(SECOND)).unwrap()).unwrap();
+    contract::check(|| PhiDetector::new(Config::unbounded(SECOND)).unwrap()).unwrap();
     contract::check(|| PhiDetector::new(Config::learning()).unwrap()).unwrap();
-    contract::check(|| PhiDetector::new(Config::new(Duration::from_micros(1))).unwrap()).unwrap();
+    contract::check(|| PhiDetector::new(Config::unbounded(Duration::from_micros(1))).unwrap())
+        .unwrap();
     let year = 365 * 86_400 * SECOND;
-    contract::check(|| PhiDetector::new(Config::new(year).first_interval(year)).unwrap()).unwrap();
+    contract::check(|| PhiDetector::new(Config::unbounded(year).first_interval(year)).unwrap())
+        .unwrap();
 }
 
 #[test]
 fn calibrated_keeps_the_contract_whatever_it_has_learnt() {
     for (what, jitter_ns) in histories() {
         let learnt = learnt_from(&jitter_ns);
-        let restored = || PhiDetector::restore(Config::new(SECOND), &learnt).unwrap();
+        let restored = || PhiDetector::restore(Config::unbounded(SECOND), &learnt).unwrap();
         contract::check(restored).unwrap_or_else(|error| panic!("{what}: {error}"));
-        let with_prior = || PhiDetector::with_prior(Config::new(SECOND), &learnt).unwrap();
+        let with_prior = || PhiDetector::with_prior(Config::unbounded(SECOND), &learnt).unwrap();
         contract::check(with_prior).unwrap_or_else(|error| panic!("{what}, as a prior: {error}"));
     }
 }
@@ -71,7 +73,7 @@ fn histories() -> [(&'static str, Vec<u64>); 5] {
 }
 
 fn learnt_from(lateness_ns: &[u64]) -> Learnt {
-    let mut detector = PhiDetector::new(Config::new(SECOND)).unwrap();
+    let mut detector = PhiDetector::new(Config::unbounded(SECOND)).unwrap();
     let mut now = Duration::ZERO;
     for (seq, &late_ns) in lateness_ns.iter().enumerate() {
         now += SECOND + Duration::from_nanos(late_ns);

@@ -14,7 +14,7 @@ fn ms(ms: u64) -> Duration {
 }
 
 fn bounded() -> Config {
-    Config::new(SECOND).timeout_min(ms(2_500)).timeout_max(SECOND * 50)
+    Config::unbounded(SECOND).timeout_min(ms(2_500)).timeout_max(SECOND * 50)
 }
 
 fn probing(config: Config) -> ProbingDetector {
@@ -31,7 +31,7 @@ fn punctual(detector: &mut impl AccrualDetector, first: u32, count: u32) -> Dura
 
 /// The timeouts at threshold 5 after `history`, without and with bounds.
 fn timeouts(history: impl Fn(&mut PhiDetector) -> Duration) -> [Duration; 2] {
-    [Config::new(SECOND), bounded()].map(|config| {
+    [Config::unbounded(SECOND), bounded()].map(|config| {
         let mut detector = PhiDetector::new(config).unwrap();
         let last = history(&mut detector);
         detector.deadline(5.0) - last
@@ -76,7 +76,7 @@ fn the_longest_timeout_applies_while_the_interval_is_unknown() {
 fn a_restored_detector_has_the_bounds_of_its_own_settings() {
     let mut old = PhiDetector::new(bounded()).unwrap();
     punctual(&mut old, 0, 100);
-    let config = Config::new(SECOND).timeout_min(SECOND * 70).timeout_max(SECOND * 70);
+    let config = Config::unbounded(SECOND).timeout_min(SECOND * 70).timeout_max(SECOND * 70);
     for make in [PhiDetector::restore, PhiDetector::with_prior] {
         let mut detector = make(config, &old.learnt()).unwrap();
         detector.heartbeat(0, Duration::ZERO);
@@ -98,7 +98,7 @@ fn a_probe_is_due_before_the_shortest_timeout() {
 
 #[test]
 fn bounds_that_cannot_work_are_refused() {
-    let config = Config::new(SECOND);
+    let config = Config::unbounded(SECOND);
     for (config, expected) in [
         (config.timeout_max(SECOND), "timeout_max"),
         (config.timeout_max(Duration::MAX), "timeout_max"),
@@ -152,9 +152,9 @@ fn compare<D: AccrualDetector + Clone>(
     (min, max, threshold): (Duration, Duration, f64),
     events: &[(Event, Duration)],
 ) -> [D; 2] {
-    let mut free = make(Config::new(SECOND));
+    let mut free = make(Config::unbounded(SECOND));
     let mut monitor = Monitor::new(threshold).unwrap();
-    monitor.watch((), make(Config::new(SECOND).timeout_min(min).timeout_max(max)));
+    monitor.watch((), make(Config::unbounded(SECOND).timeout_min(min).timeout_max(max)));
     // `start` is when the silence began, plus the local pauses since.
     let (mut now, mut start) = (Duration::ZERO, Duration::ZERO);
     for &(event, gap) in [(Event::Heartbeat, SECOND)].iter().chain(events) {

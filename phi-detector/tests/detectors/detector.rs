@@ -25,7 +25,7 @@ impl Noise {
 }
 
 fn detector() -> PhiDetector {
-    PhiDetector::new(Config::new(SECOND)).unwrap()
+    PhiDetector::new(Config::unbounded(SECOND)).unwrap()
 }
 
 /// A detector that has received `n` heartbeats exactly one second apart, and the time of the last.
@@ -138,7 +138,7 @@ fn a_new_peer_gets_a_grace_period_and_is_eventually_suspected() {
     let silence = detector.deadline(5.0) - SECOND;
     assert!(silence > SECOND * 10 && silence < SECOND * 1_000, "{silence:?}");
 
-    let patient = Config::new(SECOND).first_interval(SECOND * 60);
+    let patient = Config::unbounded(SECOND).first_interval(SECOND * 60);
     let mut patient = PhiDetector::new(patient).unwrap();
     patient.heartbeat(0, SECOND);
     assert_eq!(patient.phi(SECOND * 150), 0.0);
@@ -161,7 +161,7 @@ fn few_heartbeats_do_not_make_it_overconfident() {
 fn a_prior_shortens_the_cold_start_and_data_overrides_it() {
     let (known, _) = regular(10_000);
     let prior = known.learnt();
-    let mut newcomer = PhiDetector::with_prior(Config::new(SECOND), &prior).unwrap();
+    let mut newcomer = PhiDetector::with_prior(Config::unbounded(SECOND), &prior).unwrap();
     newcomer.heartbeat(0, Duration::ZERO);
     assert!(newcomer.phi(SECOND * 3) > 1.0);
     // The new peer turns out to be on a bad link.
@@ -182,7 +182,7 @@ fn a_pool_lies_between_its_parts() {
     let mut pool = good.learnt();
     pool.pool(&bad.learnt());
     let late = |prior| {
-        let mut newcomer = PhiDetector::with_prior(Config::new(SECOND), prior).unwrap();
+        let mut newcomer = PhiDetector::with_prior(Config::unbounded(SECOND), prior).unwrap();
         newcomer.heartbeat(0, SECOND);
         newcomer.phi(SECOND * 4)
     };
@@ -275,7 +275,7 @@ fn gaps_of_one_length_are_not_improbable_each_time() {
 fn the_weight_of_a_prior_is_capped() {
     let after = |n| {
         let prior = regular(n).0.learnt();
-        let mut newcomer = PhiDetector::with_prior(Config::new(SECOND), &prior).unwrap();
+        let mut newcomer = PhiDetector::with_prior(Config::unbounded(SECOND), &prior).unwrap();
         for seq in 0..400_u32 {
             newcomer.heartbeat(u64::from(seq), SECOND * seq * 4);
         }
@@ -306,7 +306,7 @@ fn restore_preserves_the_learnt_state() {
         detector.heartbeat(seq, now);
     }
     let learnt = detector.learnt();
-    assert_eq!(PhiDetector::restore(Config::new(SECOND), &learnt).unwrap().learnt(), learnt);
+    assert_eq!(PhiDetector::restore(Config::unbounded(SECOND), &learnt).unwrap().learnt(), learnt);
 }
 
 #[test]
@@ -377,7 +377,7 @@ fn a_sender_too_fast_for_the_first_interval_causes_no_repeated_resets() {
 #[test]
 fn periodic_outliers_do_not_prevent_learning() {
     for phase in [5, 20] {
-        let mut detector = PhiDetector::new(Config::new(SECOND)).unwrap();
+        let mut detector = PhiDetector::new(Config::unbounded(SECOND)).unwrap();
         for seq in 0..50_000 {
             let late = if seq % 64 == phase { SECOND * 11 / 20 } else { Duration::ZERO };
             detector.heartbeat(seq, SECOND * seq as u32 + late);
@@ -465,7 +465,7 @@ fn state_learnt_at_another_interval_is_rejected() {
     for (interval, accepted) in
         [(400, false), (500, true), (1_000, true), (2_000, true), (2_001, false)]
     {
-        let config = Config::new(Duration::from_millis(interval));
+        let config = Config::unbounded(Duration::from_millis(interval));
         let restored = PhiDetector::restore(config, &learnt);
         assert_eq!(restored.is_ok(), accepted, "{interval} ms: {restored:?}");
     }
@@ -475,12 +475,12 @@ fn state_learnt_at_another_interval_is_rejected() {
 
 #[test]
 fn each_field_is_checked_and_named() {
-    let config = Config::new(SECOND);
+    let config = Config::unbounded(SECOND);
     let year = SECOND * 86_400 * 365;
     let ns = Duration::from_nanos;
     for (config, field) in [
-        (Config::new(ns(999)), "interval"),
-        (Config::new(year + ns(1)), "interval"),
+        (Config::unbounded(ns(999)), "interval"),
+        (Config::unbounded(year + ns(1)), "interval"),
         (config.first_interval(ns(999)), "first_interval"),
         (config.first_interval(year + ns(1)), "first_interval"),
         (config.first_interval(SECOND * 171), "first_interval"),
@@ -498,8 +498,8 @@ fn each_field_is_checked_and_named() {
         assert_eq!(named, field);
     }
     for config in [
-        Config::new(ns(1_000)),
-        Config::new(year).first_interval(year),
+        Config::unbounded(ns(1_000)),
+        Config::unbounded(year).first_interval(year),
         config.slow_memory(10_000).fast_memory(1_000),
         config.slow_memory(1_000_000).fast_memory(10_000),
         config.fast_memory(100),
@@ -514,7 +514,7 @@ mod saved {
         let mut saved = saved();
         (0..26).for_each(|bin| saved["slow"][bin] = json!(1e9));
         let learnt: Learnt = serde_json::from_value(saved).unwrap();
-        let mut detector = PhiDetector::restore(Config::new(SECOND), &learnt).unwrap();
+        let mut detector = PhiDetector::restore(Config::unbounded(SECOND), &learnt).unwrap();
         for seq in 0..400_000 {
             detector.heartbeat(seq, SECOND * seq as u32);
         }

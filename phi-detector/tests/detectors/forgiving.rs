@@ -64,7 +64,7 @@ fn silent_after_a_step<D: AccrualDetector>(mut detector: D, before: Duration, af
 #[test]
 fn silence_counts_after_the_clock_went_back() {
     for (before, after) in [(DAY * 49, Duration::ZERO), (DAY, DAY - HOUR)] {
-        silent_after_a_step(PhiDetector::new(Config::new(SECOND)).unwrap(), before, after);
+        silent_after_a_step(PhiDetector::new(Config::unbounded(SECOND)).unwrap(), before, after);
         silent_after_a_step(Normal::new(NormalConfig::new(SECOND)).unwrap(), before, after);
         silent_after_a_step(
             Exponential::new(ExponentialConfig::new(SECOND)).unwrap(),
@@ -76,7 +76,7 @@ fn silence_counts_after_the_clock_went_back() {
 
 #[test]
 fn each_step_back_is_counted_once() {
-    let mut detector = PhiDetector::new(Config::new(SECOND)).unwrap();
+    let mut detector = PhiDetector::new(Config::unbounded(SECOND)).unwrap();
     for (seq, at) in [10, 11, 5, 6, 7, 2, 3].into_iter().enumerate() {
         detector.heartbeat(seq as u64, SECOND * at);
     }
@@ -87,7 +87,7 @@ fn each_step_back_is_counted_once() {
 /// from.
 #[test]
 fn a_crash_looping_peer_is_detected_if_learnt_state_is_restored() {
-    let config = Config::new(SECOND);
+    let config = Config::unbounded(SECOND);
     let (mut cold, mut restored) =
         (PhiDetector::new(config).unwrap(), PhiDetector::new(config).unwrap());
     let mut now = Duration::ZERO;

@@ -102,7 +102,7 @@ fn a_local_pause_is_no_silence() {
 #[test]
 fn the_limit_adds_no_more_mistakes_than_its_bound() {
     for threshold in [4.0, 8.0] {
-        let (mut limited, mut plain) = (Peer::new(CONFIG), Peer::new(Config::new(SECOND)));
+        let (mut limited, mut plain) = (Peer::new(CONFIG), Peer::new(Config::unbounded(SECOND)));
         let (first, heartbeats, mut added) = (limited.limit(), 500_000, 0);
         for _ in 0..heartbeats {
             let timeout = limited.timeout(threshold);
@@ -147,7 +147,8 @@ fn a_reply_ends_a_silence_as_a_heartbeat_does() {
 
 #[test]
 fn the_settings_are_written_and_read_with_and_without_field_names() {
-    let configs = [CONFIG, Config::new(SECOND), CONFIG.timeout_max(HOUR).slow_memory(1_000_000)];
+    let configs =
+        [CONFIG, Config::unbounded(SECOND), CONFIG.timeout_max(HOUR).slow_memory(1_000_000)];
     let json = serde_json::to_string(&configs).unwrap();
     assert_eq!(serde_json::from_str::<[Config; 3]>(&json).unwrap(), configs);
     let bytes = bincode::serde::encode_to_vec(configs, standard()).unwrap();

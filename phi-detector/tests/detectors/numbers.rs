@@ -8,12 +8,12 @@ use std::time::Duration;
 const SECOND: Duration = Duration::from_secs(1);
 
 fn detector() -> PhiDetector {
-    PhiDetector::new(Config::new(SECOND)).unwrap()
+    PhiDetector::new(Config::unbounded(SECOND)).unwrap()
 }
 
 #[test]
 fn heartbeats_without_numbers_act_like_consecutive_ones() {
-    for config in [Config::new(SECOND), Config::learning()] {
+    for config in [Config::unbounded(SECOND), Config::learning()] {
         let mut numbered = ProbingDetector::new(config, SECOND / 20).unwrap();
         let mut unnumbered = numbered.clone();
         for seq in 0..500 {

@@ -9,7 +9,7 @@ const SECOND: Duration = Duration::from_secs(1);
 const MS: Duration = Duration::from_millis(1);
 
 fn detector() -> ProbingDetector {
-    ProbingDetector::new(Config::new(SECOND), 50 * MS).unwrap()
+    ProbingDetector::new(Config::unbounded(SECOND), 50 * MS).unwrap()
 }
 
 /// A deterministic random number generator: splitmix64.
@@ -65,7 +65,8 @@ fn it_keeps_the_contract_with_any_probes_and_replies() {
 
 #[test]
 fn without_probes_it_equals_phi_detector() {
-    let (mut probing, mut passive) = (detector(), PhiDetector::new(Config::new(SECOND)).unwrap());
+    let (mut probing, mut passive) =
+        (detector(), PhiDetector::new(Config::unbounded(SECOND)).unwrap());
     for seq in 0..10 {
         probing.heartbeat(seq, SECOND * seq as u32);
         passive.heartbeat(seq, SECOND * seq as u32);
@@ -198,7 +199,7 @@ fn a_stable_period_counts_once_and_builds_a_reserve() {
 /// any of this code.
 #[test]
 fn the_level_of_an_unanswered_probe_matches_the_golden_values() {
-    let mut detector = ProbingDetector::new(Config::new(SECOND * 86_400), 64 * MS).unwrap();
+    let mut detector = ProbingDetector::new(Config::unbounded(SECOND * 86_400), 64 * MS).unwrap();
     let mut now = SECOND;
     detector.heartbeat(0, now);
     // As in golden/asking_phi.py.
@@ -260,7 +261,7 @@ fn learnt_state_carries_over_to_another_detector() {
     let mut detector = detector();
     simulate(&mut detector, &mut Link::new(0.05), 20_000);
     let (heartbeats, answers) = (detector.heartbeats().learnt(), detector.learnt_answers());
-    let config = Config::new(SECOND);
+    let config = Config::unbounded(SECOND);
     let mut restored = ProbingDetector::restore(config, 50 * MS, &heartbeats, &answers).unwrap();
     let mut newcomer = ProbingDetector::with_prior(config, 50 * MS, &heartbeats, &answers).unwrap();
     let mut stranger = self::detector();
@@ -295,7 +296,7 @@ fn pooled_answers_count_together() {
     both.pool(&other);
     let deadline = |answers| {
         let mut detector =
-            ProbingDetector::with_prior(Config::new(SECOND), 50 * MS, &heartbeats, answers)
+            ProbingDetector::with_prior(Config::unbounded(SECOND), 50 * MS, &heartbeats, answers)
                 .unwrap();
         detector.heartbeat(0, SECOND);
         detector.asked(SECOND);
@@ -329,7 +330,8 @@ mod saved {
         let (heartbeats, answers) =
             (detector().heartbeats().learnt(), serde_json::from_value(saved).unwrap());
         let restored =
-            ProbingDetector::restore(Config::new(SECOND), 50 * MS, &heartbeats, &answers).unwrap();
+            ProbingDetector::restore(Config::unbounded(SECOND), 50 * MS, &heartbeats, &answers)
+                .unwrap();
         assert_eq!(restored.learnt_answers(), detector().learnt_answers());
     }
 

@@ -17,16 +17,16 @@ fn read(text: &str) -> Result<Config, String> {
 #[test]
 fn missing_fields_have_their_defaults() {
     assert_eq!(read("{}"), Ok(Config::learning()));
-    assert_eq!(read(r#"{"interval_ms": 0.25}"#), Ok(Config::new(Duration::from_micros(250))));
+    assert_eq!(read(r#"{"interval_ms": 0.25}"#), Ok(Config::unbounded(Duration::from_micros(250))));
     assert_eq!(
         read(r#"{"interval_ms": 100, "timeout_min_ms": null, "timeout_max_ms": 5e3}"#),
-        Ok(Config::new(ms(100)).timeout_max(ms(5_000)))
+        Ok(Config::unbounded(ms(100)).timeout_max(ms(5_000)))
     );
 }
 
 #[test]
 fn every_setting_has_a_field() {
-    let config = Config::new(ms(100))
+    let config = Config::unbounded(ms(100))
         .first_interval(ms(500))
         .timeout_min(ms(250))
         .timeout_max(ms(3_650 * 86_400_000 - 1))
@@ -84,7 +84,7 @@ fn the_documented_keys_are_read_from_binary_formats_with_field_names() {
 
 #[test]
 fn settings_survive_binary_formats_with_and_without_field_names() {
-    let configs = [Config::recommended(ms(100)), Config::new(ms(7)), Config::learning()];
+    let configs = [Config::recommended(ms(100)), Config::unbounded(ms(7)), Config::learning()];
     for packed in [rmp_serde::to_vec(&configs), rmp_serde::to_vec_named(&configs)] {
         assert_eq!(rmp_serde::from_slice::<[Config; 3]>(&packed.unwrap()).unwrap(), configs);
     }

@@ -6,14 +6,14 @@ use std::time::Duration;
 const SECOND: Duration = Duration::from_secs(1);
 
 fn detector() -> PhiDetector {
-    PhiDetector::new(Config::new(SECOND)).unwrap()
+    PhiDetector::new(Config::unbounded(SECOND)).unwrap()
 }
 
 #[test]
 fn the_level_rises_as_after_a_first_heartbeat() {
     let learning = Config::learning();
     for config in
-        [Config::new(SECOND), learning.first_interval(SECOND), learning.timeout_max(SECOND)]
+        [Config::unbounded(SECOND), learning.first_interval(SECOND), learning.timeout_max(SECOND)]
     {
         let mut watching = PhiDetector::new(config).unwrap();
         let mut heard = watching.clone();
@@ -28,7 +28,7 @@ fn the_level_rises_as_after_a_first_heartbeat() {
 
 #[test]
 fn heartbeat_0_counts_and_the_wait_for_it_is_not_learnt() {
-    for config in [Config::new(SECOND), Config::learning()] {
+    for config in [Config::unbounded(SECOND), Config::learning()] {
         let mut plain = ProbingDetector::new(config, SECOND / 20).unwrap();
         let mut watching = plain.clone();
         watching.start_watching(Duration::ZERO);
@@ -61,7 +61,7 @@ fn starting_again_does_not_delay_a_suspicion() {
 
 #[test]
 fn a_peer_that_was_never_heard_can_be_probed() {
-    let mut detector = ProbingDetector::new(Config::new(SECOND), SECOND / 20).unwrap();
+    let mut detector = ProbingDetector::new(Config::unbounded(SECOND), SECOND / 20).unwrap();
     detector.start_watching(Duration::ZERO);
     let passive = detector.deadline(4.0);
     detector.asked(SECOND * 5);
@@ -72,7 +72,7 @@ fn a_peer_that_was_never_heard_can_be_probed() {
 
 #[test]
 fn a_monitor_suspects_a_peer_that_never_sends() {
-    let config = Config::new(SECOND).timeout_max(SECOND * 30);
+    let config = Config::unbounded(SECOND).timeout_max(SECOND * 30);
     let mut monitor = Monitor::new(5.0).unwrap();
     monitor.watch("ada", PhiDetector::new(config).unwrap());
     assert_eq!(monitor.next_deadline(), None);

@@ -282,7 +282,7 @@ fn probing_detectors_go_on_from_what_was_learnt_about_answers() {
             values["first_answer_ns"].as_u64()
         );
         assert_calibration(answers.calibration(), values, &name);
-        let config = phi_detector::Config::new(Duration::from_millis(100));
+        let config = phi_detector::Config::unbounded(Duration::from_millis(100));
         let detector = ProbingDetector::restore(config, answers.first_answer(), &learnt, &answers)
             .expect("valid");
         assert_eq!(serde_json::to_vec(&detector.learnt_answers()).expect("JSON"), saved, "{name}");
@@ -327,7 +327,7 @@ fn configuration_files_give_the_same_settings() {
 
 #[test]
 fn configurations_of_detectors_give_the_same_settings() {
-    let fixed = phi_detector::Config::new(Duration::from_millis(100));
+    let fixed = phi_detector::Config::unbounded(Duration::from_millis(100));
     let full = fixed
         .first_interval(Duration::from_millis(1500))
         .timeout_min(Duration::from_micros(250_500))
@@ -359,7 +359,7 @@ fn a_stored_recommended_configuration_is_still_the_recommended_one() {
     let recommended = phi_detector::Config::recommended(interval);
     for path in in_releases("recommended.bincode") {
         let saved = fs::read(&path).expect("a file");
-        let expected = [recommended, phi_detector::Config::new(interval)];
+        let expected = [recommended, phi_detector::Config::unbounded(interval)];
         assert_eq!(unpack(&saved), Ok(expected), "{path:?}");
         assert_eq!(pack(&expected), saved, "{path:?}");
     }

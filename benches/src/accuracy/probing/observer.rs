@@ -35,8 +35,8 @@ impl<'a> Observer<'a> {
             clippy::expect_used,
             reason = "a trace's interval, at most hours long, is within the range"
         )]
-        let detector =
-            ProbingDetector::new(Config::new(interval), first_answer).expect("valid intervals");
+        let detector = ProbingDetector::new(Config::unbounded(interval), first_answer)
+            .expect("valid intervals");
         Self { detector, link, replay }
     }
 

@@ -152,7 +152,7 @@ mod tests {
     fn all_three_forms_are_complete() {
         let text = markdown(&for_detector(&Settings::new(Duration::from_millis(17), 4.6)), 3);
         for wanted in [
-            "Config::new(Duration::from_millis(17))\n    .timeout_min(Duration::from_micros(42500))",
+            "Config::unbounded(Duration::from_millis(17))\n    .timeout_min(Duration::from_micros(42500))",
             ".timeout_max(Duration::from_secs(5));\nlet threshold = 4.6;",
         ] {
             assert!(text.contains(wanted), "{wanted}: {text}");

@@ -11,6 +11,7 @@ pub(crate) mod broadcast;
 pub(crate) mod departures;
 mod digest;
 pub(crate) mod dirty_set;
+mod displaced;
 pub(crate) mod join_messages;
 pub(crate) mod members;
 mod merge;
@@ -34,6 +35,7 @@ use std::sync::Arc;
 use std::time::Duration;
 
 use self::anti_entropy::AntiEntropy;
+use self::displaced::Displaced;
 use self::members::{Members, Merged};
 use self::retransmit_queue::{Kind, Topic, UpdateQueue};
 use self::rings::Rings;
@@ -91,6 +93,7 @@ pub(crate) struct Membership {
     /// Until when a new node joins only the cluster of its seeds. Zero once it has met one of them.
     seeds_awaited_until: Duration,
     last_removal: Option<Removal>,
+    displaced: Displaced,
 }
 
 impl Membership {
@@ -115,6 +118,7 @@ impl Membership {
             cluster_id: None,
             seeds_awaited_until: Duration::ZERO,
             last_removal: None,
+            displaced: Displaced::default(),
         }
     }
 
@@ -143,22 +147,29 @@ impl Membership {
         key: &str,
         value: &str,
     ) -> Result<bool, SetError> {
-        let mut metadata = self.own().metadata.clone();
-        let changed = metadata.set(key, value)?;
-        if changed {
-            self.rewrite(cx, |record| record.metadata = metadata);
-        }
-        Ok(changed)
+        let before = self.own().clone();
+        let metadata = self.displaced.set(&before.metadata, key, value)?;
+        Ok(self.publish_metadata(cx, metadata))
     }
 
     /// Removes one entry of this node's metadata. Returns whether it existed.
     pub(crate) fn remove_metadata(&mut self, cx: &mut Context, key: &str) -> bool {
-        let mut metadata = self.own().metadata.clone();
-        let changed = metadata.remove(key);
+        let before = self.own().clone();
+        let metadata = self.displaced.remove(&before.metadata, key);
+        self.publish_metadata(cx, metadata)
+    }
+
+    fn publish_metadata(&mut self, cx: &mut Context, metadata: crate::Metadata) -> bool {
+        let changed = metadata != self.own().metadata;
         if changed {
             self.rewrite(cx, |record| record.metadata = metadata);
         }
         changed
+    }
+
+    /// Takes over the entries that the previous incarnation had no room to publish.
+    pub(crate) fn inherit_displaced(&mut self, previous: &Self) {
+        self.displaced = previous.displaced.clone();
     }
 
     /// Stores this node's own new opinions, and returns the previous ones. They are not

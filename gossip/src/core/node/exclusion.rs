@@ -118,15 +118,12 @@ impl Node {
         self.record().metadata.value(Metadata::FLAPPING).is_some()
     }
 
-    /// Returns whether that has changed the metadata. The application may have left room for
-    /// draining and no more; the node then stays in the pools.
+    /// Returns whether that has changed the metadata.
     fn set_exclusion_entry(&mut self, key: &str, value: &str) -> bool {
         if self.record().metadata.value(key) == Some(value) {
             return false;
         }
-        let mut trial = self.record().metadata.clone();
-        let fits = trial.set(Metadata::DRAINING, "true").is_ok() && trial.set(key, value).is_ok();
-        fits && self.membership.set_metadata(&mut self.cx, key, value).is_ok()
+        self.membership.set_metadata(&mut self.cx, key, value).is_ok()
     }
 
     /// Dissemination would be too slow, and the members that this node reaches need not be its

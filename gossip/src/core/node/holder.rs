@@ -120,10 +120,17 @@ impl Core {
         Some((self.quorum().holds(lease)?, self.quorum().lease_until()))
     }
 
-    /// Who holds a lease. `None` if it is free, or if this node has no view of the voters' history.
+    /// Who holds a lease. `None` if it is free, if this node has no view of the voters' history, or
+    /// if the view names this process although its lease has ended.
     pub fn holder(&self, lease: &LeaseName) -> Option<Holder> {
         let view = self.quorum().view().filter(|_| !self.quorum().is_diverged())?;
         let grant = view.leases.get(lease)?;
+        let own = self.identity();
+        if (&grant.owner.id, grant.owner.boot) == (&own.id, own.boot)
+            && self.quorum().holds(lease).is_none()
+        {
+            return None;
+        }
         // The address of a later incarnation would lead to a process that does not hold the lease.
         let peer = match self.member(&grant.owner.id) {
             Some(member) if member.record.identity == grant.owner => Some(member.record.into()),

@@ -102,6 +102,7 @@ impl Node {
         };
         let mut previous = std::mem::replace(self, next);
         self.voting.inherit_start(&previous.voting);
+        self.membership.inherit_displaced(&previous.membership);
         self.inherit_state(&mut previous);
         self.inherit_counters(previous.counters());
         self.lifecycle.rejoin.inherit(&previous.lifecycle.rejoin);

@@ -36,6 +36,16 @@ impl Metadata {
     /// The key of a node's weight, a decimal `u32`.
     pub const WEIGHT: &str = "gossip.weight";
 
+    /// How many entries, and how many bytes, a running node keeps free for its readiness, a drain
+    /// and an exclusion.
+    pub(crate) const RESERVED_COUNT: usize = 3;
+    pub(crate) const RESERVED_LEN: usize = 72;
+
+    /// Whether this key states the node's status, which must be published whatever else it has.
+    pub(crate) fn is_status(key: &str) -> bool {
+        [Self::READY, Self::DRAINING, Self::CONNECTED, Self::FLAPPING, Self::VOTER].contains(&key)
+    }
+
     /// Whether the node is ready for work. It is, unless it says otherwise.
     pub fn is_ready(&self) -> bool {
         self.value(Self::READY) != Some("false")

@@ -20,6 +20,7 @@ use super::notify::{self, NotifyError, Outcome, Proof, prove};
 use crate::Identity;
 use crate::core::Node as Core;
 use crate::driver::disk_thread::Worker;
+use crate::log;
 use crate::wire::ExitNotice;
 
 /// The environment variable that names the [exit directory](crate::Builder::exit_dir) of a node
@@ -104,7 +105,7 @@ impl ExitFiles {
         for proof in proofs {
             drop(worker.run(move || {
                 if let Err(error) = proof.send() {
-                    tracing::warn!(?error, "gossip.exit_notice_unsent");
+                    log::defer(move || tracing::warn!(?error, "gossip.exit_notice_unsent"));
                 }
             }));
         }
@@ -189,9 +190,11 @@ impl LockedFiles {
                 Err(error) => {
                     let advice = "no exit notice can be sent from this file, so the node's leases \
                                   may outlast a crash";
-                    tracing::warn!(
-                        path = %path.display(), %error, advice, "gossip.exit_file_unusable"
-                    );
+                    log::defer(move || {
+                        tracing::warn!(
+                            path = %path.display(), %error, advice, "gossip.exit_file_unusable"
+                        )
+                    });
                 }
             }
         }
@@ -204,7 +207,7 @@ impl LockedFiles {
         let mut outcome = Ok(());
         for (file, place) in &self.files {
             if let Err(error) = overwrite(file, place, &self.contents) {
-                tracing::warn!(%error, "gossip.exit_file_unusable");
+                log::defer(move || tracing::warn!(%error, "gossip.exit_file_unusable"));
                 // An empty file proves nothing, and needs no free space.
                 outcome = outcome.and(file.set_len(0));
             }
@@ -252,7 +255,9 @@ fn remove_old_files(dir: &Path) {
     for path in files.filter(has_ended).skip(ENDED_MAX) {
         // Another node may be removing the same file.
         if let Err(error) = fs::remove_file(&path) {
-            tracing::debug!(path = %path.display(), %error, "gossip.exit_file_not_removed");
+            log::defer(
+                move || tracing::debug!(path = %path.display(), %error, "gossip.exit_file_not_removed"),
+            );
         }
     }
 }

@@ -1,65 +1,35 @@
 //! Logs what an operator needs to reconstruct an incident: what happened to the members, to this
 //! node and to its leases. A program that reads no events still gets these lines.
 //!
-//! This file chooses the events and their words, and `quota` bounds how many lines are written.
+//! This file chooses the events and their words, as do `decisions` and `problems`. `lines` writes
+//! them, and `quota` bounds how many.
 
+mod decisions;
+mod lines;
+mod problems;
 mod quota;
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeSet;
 use std::time::Duration;
 
 use tracing::Level;
 
-use self::quota::Quota;
+use self::decisions::Decisions;
+use self::lines::{Kind, Lines, Subject};
+use self::problems::{log_problem, name_of_problem};
 use crate::core::Node as Core;
 use crate::core::types::opinion::{Opinion, SuspicionReason};
 use crate::core::types::quorum_status::{LeaseState, QuorumStatus};
 use crate::core::types::view::{Epoch, LeaseName};
-use crate::{Event, Incarnation, NodeId, Verdict};
+use crate::{Event, NodeId, Verdict, log};
 
-const TARGET: &str = "gossip::incidents";
-
-/// The kinds of lines. Each has a quota of its own, so that many suspicions cannot hide a death.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
-enum Kind {
-    Joins,
-    Leaves,
-    Suspicions,
-    Recoveries,
-    Deaths,
-    Unreachable,
-    OwnState,
-    Leases,
-    LostLeases,
-}
-
-impl Kind {
-    const fn words(self) -> &'static str {
-        match self {
-            Self::Joins => "members that joined",
-            Self::Leaves => "members that left",
-            Self::Suspicions => "suspicions",
-            Self::Recoveries => "recoveries",
-            Self::Deaths => "deaths",
-            Self::Unreachable => "unreachable members",
-            Self::OwnState => "the state of this node",
-            Self::Leases => "leases that were acquired or released",
-            Self::LostLeases => "lost leases",
-        }
-    }
-}
-
-/// What a line is about.
-#[derive(Clone, Copy)]
-struct Subject<'a> {
-    member: &'a NodeId,
-    incarnation: Incarnation,
-    lease: Option<&'a LeaseName>,
-}
+/// How many members are listed beside missing initial voters.
+const PRESENT_MAX: usize = 20;
 
 #[derive(Debug, Default)]
 pub(super) struct IncidentLog {
-    quotas: BTreeMap<Kind, Quota>,
+    lines: Lines,
+    decisions: Decisions,
     has_started: bool,
     /// Whether this incarnation has the member list. Until then, all members are new to it.
     is_ready: bool,
@@ -68,6 +38,8 @@ pub(super) struct IncidentLog {
     first_epoch: Option<Epoch>,
     /// The members that were logged as suspected or suspended, and are still members.
     suspects: BTreeSet<NodeId>,
+    /// Those whose suspension was logged, but not its end.
+    suspended: BTreeSet<NodeId>,
     /// A suspicion by this node, whose reason may be the next event.
     unexplained: Option<Event>,
     held: BTreeSet<LeaseName>,
@@ -85,6 +57,10 @@ impl IncidentLog {
     /// Logs an event if it is an incident. Call [`end_events`](Self::end_events) after the last
     /// one.
     pub(super) fn handle_event(&mut self, core: &Core, event: &Event, now: Duration) {
+        if tracing::level_enabled!(Level::DEBUG) {
+            let event = event.clone();
+            log::defer(move || tracing::debug!(?event, "gossip.event"));
+        }
         self.first_epoch = self.first_epoch.or(core.quorum().view().map(|view| view.epoch));
         let reason = match event {
             Event::SuspicionReason { reason, .. } => *reason,
@@ -93,6 +69,8 @@ impl IncidentLog {
         self.log_suspicion(reason, now);
         self.handle_member_event(core, event, now);
         self.handle_own_event(core, event, now);
+        self.handle_problem(core, event, now);
+        self.decisions.handle_event(&mut self.lines, own_subject(core), event, now);
     }
 
     pub(super) fn end_events(&mut self, clock: impl FnOnce() -> Duration) {
@@ -103,15 +81,24 @@ impl IncidentLog {
 
     /// Says how many lines were left out in the periods that have ended by `now`.
     pub(super) fn handle_timeout(&mut self, now: Duration) {
-        for (kind, quota) in &mut self.quotas {
-            if let Some(left_out) = quota.end_period(now) {
-                let (count, about) = (left_out.count, kind.words());
-                tracing::warn!(
-                    target: TARGET,
-                    count,
-                    "{count} further lines about {about} were left out, concerning {left_out}"
-                );
-            }
+        self.lines.handle_timeout(now);
+    }
+
+    /// Logs an event if it needs an operator.
+    pub(super) fn handle_problem(&mut self, core: &Core, event: &Event, now: Duration) {
+        let Some(name) = name_of_problem(event) else { return };
+        let member = match event {
+            Event::OtherHistory { id }
+            | Event::Outdated { id, .. }
+            | Event::ClockOff { id, .. } => id,
+            _ => &core.identity().id,
+        };
+        if self.lines.admit(Level::WARN, Kind::Problems(name), member, now) {
+            let members = core.members().take(PRESENT_MAX);
+            let mut present = Vec::from_iter(members.map(|it| it.record.identity.id.clone()));
+            present.sort_unstable();
+            let event = event.clone();
+            log::defer(move || log_problem(&event, &present));
         }
     }
 
@@ -121,7 +108,7 @@ impl IncidentLog {
         {
             let subject = Subject { member: target, incarnation: *incarnation, lease: None };
             let words = format_args!("{event}, because {reason}");
-            self.log(Level::INFO, Kind::Suspicions, subject, words, now);
+            self.lines.write(Level::INFO, Kind::Suspicions, subject, words, now);
         }
     }
 
@@ -158,9 +145,7 @@ impl IncidentLog {
                 Verdict::Dead { epoch } if Some(epoch) > self.first_epoch => {
                     (id, incarnation, Level::WARN, Kind::Deaths)
                 }
-                Verdict::Alive
-                    if self.suspects.contains(id) && core.detector(id, now).is_none() =>
-                {
+                Verdict::Alive if self.suspended.contains(id) => {
                     (id, incarnation, Level::INFO, Kind::Recoveries)
                 }
                 _ => return,
@@ -172,6 +157,13 @@ impl IncidentLog {
         } else {
             self.suspects.remove(member);
         }
+        match event {
+            Event::Verdict { verdict: Verdict::Suspended { .. }, .. } => {
+                _ = self.suspended.insert(member.clone())
+            }
+            Event::Opinion { .. } | Event::Reachable { .. } => {}
+            _ => _ = self.suspended.remove(member),
+        }
         let subject = Subject { member, incarnation, lease: None };
         let remark = match event {
             Event::Opinion { .. } => ", because it is heard again",
@@ -180,18 +172,26 @@ impl IncidentLog {
             Event::Verdict { .. } => ", by a decision of the voters",
             _ => "",
         };
-        self.log(level, kind, subject, format_args!("{event}{remark}"), now);
+        self.lines.write(level, kind, subject, format_args!("{event}{remark}"), now);
     }
 
     fn handle_own_event(&mut self, core: &Core, event: &Event, now: Duration) {
-        let identity = core.identity();
-        let own = Subject { member: &identity.id, incarnation: identity.incarnation, lease: None };
+        let own = own_subject(core);
+        let mut log = |level, kind, words: std::fmt::Arguments<'_>| {
+            self.lines.write(level, kind, own, words, now)
+        };
         let (level, words) = match *event {
             Event::Started { .. } => {
                 self.is_ready = false;
                 self.suspects.clear();
+                self.suspended.clear();
                 if !std::mem::replace(&mut self.has_started, true) {
-                    return;
+                    let (version, addr) = (env!("CARGO_PKG_VERSION"), core.record().addr);
+                    let cluster = core.config().cluster();
+                    let words = format_args!(
+                        "this node starts at {addr} in {cluster:?}, with version {version}"
+                    );
+                    return log(Level::INFO, Kind::OwnState, words);
                 }
                 (Level::INFO, "this node rejoins the cluster as a new incarnation")
             }
@@ -214,9 +214,26 @@ impl IncidentLog {
                 self.has_lost_quorum = false;
                 (Level::INFO, "this node has regained its quorum")
             }
+            Event::ProcessPaused { length } => {
+                // A shorter pause costs no lease.
+                let is_long =
+                    core.quorum().view().is_some_and(|view| 2 * length >= view.lease_length());
+                let level = if is_long || length >= core.config().silence_max {
+                    Level::WARN
+                } else {
+                    Level::INFO
+                };
+                return log(level, Kind::Pauses, format_args!("{event}"));
+            }
+            Event::ClockGood { .. } | Event::ClockStepped { .. } | Event::ClocksAgree => {
+                return log(Level::INFO, Kind::Clocks, format_args!("{event}"));
+            }
+            Event::AddrChanged { .. } => {
+                return log(Level::INFO, Kind::Joins, format_args!("{event}"));
+            }
             Event::NameConflict { ref id, incarnation, .. } => {
                 let subject = Subject { member: id, incarnation, lease: None };
-                return self.log(
+                return self.lines.write(
                     Level::WARN,
                     Kind::OwnState,
                     subject,
@@ -235,7 +252,7 @@ impl IncidentLog {
             }
             _ => return,
         };
-        self.log(level, Kind::OwnState, own, format_args!("{words}"), now);
+        self.lines.write(level, Kind::OwnState, own, format_args!("{words}"), now);
     }
 
     fn log_lease(
@@ -275,33 +292,12 @@ impl IncidentLog {
             _ => self.held.remove(lease),
         };
         if has_changed {
-            self.log(level, kind, subject, format_args!("{event}{remark}"), now);
-        }
-    }
-
-    fn log(
-        &mut self,
-        level: Level,
-        kind: Kind,
-        subject: Subject<'_>,
-        words: std::fmt::Arguments<'_>,
-        now: Duration,
-    ) {
-        self.handle_timeout(now);
-        let Subject { member, incarnation, lease } = subject;
-        let is_allowed = self.quotas.entry(kind).or_default().admit(lease.unwrap_or(member), now);
-        let (member, lease) = (member.as_str(), lease.map(LeaseName::as_str));
-        if is_allowed && level == Level::WARN {
-            tracing::warn!(target: TARGET, member, %incarnation, lease, "{words}");
-        } else if is_allowed {
-            tracing::info!(target: TARGET, member, %incarnation, lease, "{words}");
+            self.lines.write(level, kind, subject, format_args!("{event}{remark}"), now);
         }
     }
 }
 
-/// A node that stops still says what it has left out.
-impl Drop for IncidentLog {
-    fn drop(&mut self) {
-        self.handle_timeout(Duration::MAX);
-    }
+fn own_subject(core: &Core) -> Subject<'_> {
+    let identity = core.identity();
+    Subject { member: &identity.id, incarnation: identity.incarnation, lease: None }
 }

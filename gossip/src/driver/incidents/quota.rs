@@ -13,7 +13,7 @@ const PERIOD: Duration = Duration::from_secs(60);
 const LINES_MAX: usize = 20;
 const LINES_EACH_MAX: usize = 6;
 /// How many names a summary lists.
-const NAMES_MAX: usize = 20;
+const NAMES_MAX: usize = 200;
 
 #[derive(Debug, Default)]
 pub(super) struct Quota {
@@ -86,7 +86,8 @@ mod tests {
 
         assert_eq!(admitted(&mut quota, 0..1_000, PERIOD), LINES_MAX);
         let left_out = quota.end_period(2 * PERIOD).expect("lines were left out");
-        assert!(left_out.count == 980 && left_out.to_string().ends_with("n39 and others"));
+        assert_eq!((left_out.count, left_out.names.len()), (980, NAMES_MAX));
+        assert!(left_out.to_string().ends_with(" and others"));
         assert!(quota.end_period(Duration::MAX).is_none());
     }
 }

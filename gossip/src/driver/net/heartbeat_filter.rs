@@ -7,6 +7,8 @@
 use std::io;
 use std::net::UdpSocket;
 
+use crate::log;
+
 /// A receive queue.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(crate) enum Queue {
@@ -19,7 +21,7 @@ pub(crate) enum Queue {
 /// support that.
 pub(crate) fn heartbeats_of(first: &UdpSocket) -> Option<UdpSocket> {
     system::split(first)
-        .inspect_err(|error| tracing::debug!(%error, "gossip.datagrams_not_sorted"))
+        .map_err(|error| log::defer(move || tracing::debug!(%error, "gossip.datagrams_not_sorted")))
         .ok()
 }
 

@@ -6,6 +6,7 @@ use std::net::{IpAddr, Ipv4Addr, Ipv6Addr, SocketAddr, UdpSocket};
 use socket2::{Domain, Protocol, SockRef, Socket, Type};
 
 use crate::driver::error::StartError;
+use crate::log;
 
 /// Buffer sizes in bytes range from one full datagram with its overhead to the maximum of a C
 /// `int`.
@@ -58,7 +59,7 @@ pub(crate) fn open(options: &SocketOptions) -> Result<UdpSocket, StartError> {
     ] {
         // A smaller buffer is no reason not to start.
         if let Err(error) = granted {
-            tracing::debug!(%error, "a socket buffer is left as it was");
+            log::defer(move || tracing::debug!(%error, "a socket buffer is left as it was"));
         }
     }
     if let Some(dscp) = options.dscp {

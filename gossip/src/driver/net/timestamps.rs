@@ -9,6 +9,7 @@ pub(crate) use system::Stamps;
 pub(super) use system::address;
 
 use super::batch::Batch;
+use crate::log;
 
 #[cfg(target_os = "linux")]
 mod system {
@@ -49,7 +50,7 @@ mod system {
             // The node also runs without timestamps. Some kernels accept the option but provide
             // none.
             if let Err(error) = setsockopt(socket, sockopt::ReceiveTimestampns, &true) {
-                tracing::debug!(%error, "datagrams are not stamped");
+                log::defer(move || tracing::debug!(%error, "datagrams are not stamped"));
             }
             Self { v4: socket.local_addr().is_ok_and(|addr| addr.is_ipv4()) }
         }

@@ -12,6 +12,7 @@ use super::heartbeat_filter::Queue;
 use super::link::Link;
 use crate::codec::limits::DATAGRAM_MAX;
 use crate::core::events::counters::Counters;
+use crate::log;
 
 /// Carries a node's datagrams, in place of its UDP socket. See the [module](crate::transport).
 pub trait Transport: Send + 'static {
@@ -28,13 +29,13 @@ pub trait Transport: Send + 'static {
     fn send(&mut self, to: SocketAddr, datagram: &[u8]) -> io::Result<()>;
 
     /// Copies the next datagram into `buffer`, and returns its length and the address at which its
-    /// sender receives. Cut off what does not fit. Without a datagram, return `Pending`, and wake the
-    /// waker of the latest call when one arrives.
+    /// sender receives. Cut off what does not fit. Without a datagram, return `Pending`, and wake
+    /// the waker of the latest call when one arrives.
     ///
     /// # Errors
     ///
-    /// Any, if the transport has failed for good. **The node stops then**, so never return the error
-    /// of one connection.
+    /// Any, if the transport has failed for good. **The node stops then**, so never return the
+    /// error of one connection.
     fn poll_receive(
         &mut self,
         cx: &mut Context<'_>,
@@ -96,7 +97,8 @@ impl Link for TransportLink {
             self.send_errors += 1;
             // Ever more rarely, so that a dead member does not fill the log.
             if self.send_errors.is_power_of_two() {
-                tracing::warn!(%to, %error, count = self.send_errors, "gossip.send_failed");
+                let count = self.send_errors;
+                log::defer(move || tracing::warn!(%to, %error, count, "gossip.send_failed"));
             }
         }
     }

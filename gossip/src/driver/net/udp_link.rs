@@ -15,6 +15,7 @@ use super::sent_log::SentLog;
 use super::throttle::{Sender, Throttle};
 use super::udp::Udp;
 use crate::core::events::counters::Counters;
+use crate::log;
 
 /// The minimum time between warnings about unsent datagrams. Less would fill the log during an
 /// outage, and with more an operator could not tell whether it has ended.
@@ -71,7 +72,9 @@ impl UdpLink {
         let queues = std::iter::once(&self.socket).chain(&self.heartbeats).filter_map(|socket| {
             socket
                 .error_queue()
-                .inspect_err(|error| tracing::debug!(%error, "ICMP errors are not reported"))
+                .map_err(|error| {
+                    log::defer(move || tracing::debug!(%error, "ICMP errors are not reported"))
+                })
                 .ok()
         });
         #[cfg(not(target_os = "linux"))]
@@ -101,7 +104,8 @@ impl UdpLink {
             Some(Err(error)) => {
                 self.send_errors += 1;
                 if self.may_log(now) {
-                    tracing::warn!(%to, %error, count = self.send_errors, "gossip.send_failed");
+                    let count = self.send_errors;
+                    log::defer(move || tracing::warn!(%to, %error, count, "gossip.send_failed"));
                 }
             }
             None => {
@@ -109,9 +113,12 @@ impl UdpLink {
                 if self.may_log(now) {
                     let advice = "the send buffer is filling up, probably with datagrams for dead \
                                   hosts: raise net.core.wmem_max";
-                    tracing::warn!(
-                        %to, count = self.sends_throttled, advice, "gossip.sends_throttled"
-                    );
+                    let count = self.sends_throttled;
+                    log::defer(move || {
+                        tracing::warn!(
+                            %to, count, advice, "gossip.sends_throttled"
+                        )
+                    });
                 }
             }
         }

@@ -5,6 +5,7 @@ use crate::Incarnation;
 use crate::core::RejoinSetup;
 use crate::core::types::identity::StorageId;
 use crate::driver::error::StopReason;
+use crate::log;
 
 impl Task {
     /// Starts the next incarnation if the current one has ended and the backoff has elapsed.
@@ -18,12 +19,14 @@ impl Task {
         if !was_backing_off && let Some(due) = self.core.rejoin_due() {
             let advice = "few nodes receive this node's datagrams: check its network, and the \
                           firewalls between it and the voters";
-            tracing::warn!(wait = ?due.saturating_sub(now), advice, "gossip.comes_back_later");
+            log::defer(
+                move || tracing::warn!(wait = ?due.saturating_sub(now), advice, "gossip.comes_back_later"),
+            );
         }
         if !was_cut_off && self.core.was_cut_off() {
             let advice = "the voters are running, but this node reaches too few of them, or too \
                           few members: it rejoins when the firewalls or routes are repaired";
-            tracing::warn!(advice, "gossip.cut_off");
+            log::defer(move || tracing::warn!(advice, "gossip.cut_off"));
         }
         Ok(())
     }
@@ -46,7 +49,7 @@ impl Task {
             storage.get_or_insert(StorageId(self.platform.random().map_err(|_| StopReason::Lost)?));
         }
         let incarnation = next.incarnation;
-        tracing::info!(%seen, %incarnation, "gossip.incarnation_raised");
+        log::defer(move || tracing::info!(%seen, %incarnation, "gossip.incarnation_raised"));
         let storage = storage.unwrap_or(self.core.identity().storage);
         let setup = RejoinSetup { incarnation, storage, durable: self.writer.durable() };
         // The previous incarnation holds no leases any more, so its handles must be invalid before

@@ -59,6 +59,7 @@ use super::timed_readiness::TimedReadiness;
 use super::write_queue::WriteQueue;
 use super::wrong_clock::WrongClock;
 use crate::core::Node as Core;
+use crate::log;
 use crate::store::StoreReply;
 
 /// The task's ends of the channels from the handles.
@@ -113,7 +114,8 @@ struct Task {
 impl Task {
     async fn run(mut self) {
         let reason = self.run_loop().await;
-        tracing::info!(%reason, "gossip.stopped");
+        let text = reason.to_string();
+        log::defer(move || tracing::info!(reason = %text, "gossip.stopped"));
         // After any other end, the files stay as they are, so that the exit of the process is still
         // reported.
         if !matches!(reason, StopReason::Left { .. }) {
@@ -129,6 +131,7 @@ impl Task {
             leases,
             feeds,
             publisher,
+            incidents,
             ..
         } = self;
         // Lease handles must be invalid before anything else shuts down.
@@ -143,7 +146,7 @@ impl Task {
             let highest =
                 core.must_rejoin().map_or(core.identity().incarnation, |rejoin| rejoin.highest);
             if let Err(failed) = writer.next_incarnation(highest, true).await {
-                tracing::error!(?failed, "gossip.storage_still_rewound");
+                log::defer(move || tracing::error!(?failed, "gossip.storage_still_rewound"));
             }
         }
         // A voter that has left gets no tombstone, so a notice would have it declared dead.
@@ -153,6 +156,9 @@ impl Task {
         // A caller may reopen the directory as soon as `stopped` is set, so the write must have
         // finished.
         writer.close().await;
+        // The program may exit as soon as it learns that the node has stopped.
+        drop(incidents);
+        log::flush().await;
         publisher.close(reason);
     }
 
@@ -169,7 +175,11 @@ impl Task {
             }
             let wake = self.wait().await;
             let alarm = matches!(wake, Wake::Alarm);
-            match self.network.receive(&mut self.core, &self.clocks, &self.publisher) {
+            let mut report = |core: &Core, event| {
+                self.incidents.handle_event(core, &event, self.clocks.boot());
+                self.publisher.publish_event(event);
+            };
+            match self.network.receive(&mut self.core, &self.clocks, &mut report) {
                 Ok(true) => {}
                 // More datagrams are waiting. Let this thread's other tasks run first.
                 Ok(false) => yield_now().await,
@@ -209,7 +219,7 @@ impl Task {
         self.readiness.handle_timeout(&mut self.core, now);
         self.writer.handle_timeout(&mut self.core, now);
         self.lease_length.check(&self.core, now.boot);
-        self.initial_voters.check(&self.core, now.boot);
+        self.initial_voters.check(&self.core, &mut self.incidents, now.boot);
         self.incidents.handle_timeout(now.boot);
         self.exclusions.update(&self.core, now.boot);
         self.addresses.update(&self.core, now.boot);

@@ -6,7 +6,7 @@ use std::net::SocketAddr;
 use std::task::{Context, Poll};
 use std::time::{Duration, Instant};
 
-use super::publisher::{Publisher, log_event};
+use crate::Event;
 use crate::Identity;
 use crate::codec::limits::DATAGRAM_MAX;
 use crate::core::Node as Core;
@@ -21,6 +21,7 @@ use crate::driver::net::heartbeat_filter::Queue;
 use crate::driver::net::link::Link;
 use crate::driver::net::socket::Capacity;
 use crate::driver::wakeups::Wakeups;
+use crate::log;
 
 /// The most datagrams received per queue and iteration, whatever the buffer size. More lets a flood
 /// delay timers for longer. With much less, heartbeats could still be queued in a large buffer when
@@ -145,7 +146,7 @@ impl Network {
         if let Err(error) = self.link.set_watched(!may_defer) {
             // The OS cannot register the socket now. Until the next attempt, it is enough to read
             // it whenever a timer fires.
-            tracing::debug!(%error, "gossip.socket_not_watched");
+            log::defer(move || tracing::debug!(%error, "gossip.socket_not_watched"));
         }
     }
 
@@ -159,11 +160,11 @@ impl Network {
         &mut self,
         core: &mut Core,
         clocks: &Clocks,
-        publisher: &Publisher,
+        report: &mut dyn FnMut(&Core, Event),
     ) -> io::Result<bool> {
         let began = clocks.boot();
         let (heartbeats, mut drained) =
-            self.receive_from(Queue::Heartbeats, None, core, clocks, publisher)?;
+            self.receive_from(Queue::Heartbeats, None, core, clocks, report)?;
         // An idle node awaits no reply, so it saves the system call. A datagram that has only just
         // arrived wakes the task again.
         if !(core.is_idle(began) && self.link.has_only_heartbeats()) {
@@ -171,7 +172,7 @@ impl Network {
             // read before timers fire.
             let until = self.link.has_heartbeat_queue().then_some(began + RECEIVE_TIME_MAX);
             let (_, others_drained) =
-                self.receive_from(Queue::Others, until, core, clocks, publisher)?;
+                self.receive_from(Queue::Others, until, core, clocks, report)?;
             drained &= others_drained;
         }
         self.wakeups.polled(began, heartbeats, drained);
@@ -194,7 +195,7 @@ impl Network {
         until: Option<Duration>,
         core: &mut Core,
         clocks: &Clocks,
-        publisher: &Publisher,
+        report: &mut dyn FnMut(&Core, Event),
     ) -> io::Result<(usize, bool)> {
         let mut received = 0;
         for _ in 0..self.receive_max.div_ceil(Batch::CAPACITY) {
@@ -204,7 +205,7 @@ impl Network {
             ) {
                 Ok((drained, now)) => {
                     received += self.incoming.len();
-                    self.deliver(now, core, clocks, publisher);
+                    self.deliver(now, core, clocks, report);
                     if drained {
                         return Ok((received, true));
                     }
@@ -226,7 +227,13 @@ impl Network {
     }
 
     /// Passes one batch to the core.
-    fn deliver(&mut self, now: Now, core: &mut Core, clocks: &Clocks, publisher: &Publisher) {
+    fn deliver(
+        &mut self,
+        now: Now,
+        core: &mut Core,
+        clocks: &Clocks,
+        report: &mut dyn FnMut(&Core, Event),
+    ) {
         for index in 0..self.incoming.len() {
             let Some((datagram, bytes)) = self.incoming.get_mut(index) else { break };
             self.receive_errors = 0;
@@ -239,10 +246,7 @@ impl Network {
             match opened {
                 Ok(plain) => core.handle_arrived(now, arrived, datagram.from, plain),
                 // The core never sees this datagram, so it cannot report the unknown key itself.
-                Err(Some(event)) => {
-                    log_event(&event);
-                    publisher.publish_event(event);
-                }
+                Err(Some(event)) => report(core, event),
                 Err(None) => {}
             }
         }

@@ -1,13 +1,12 @@
 //! Acts on the core's output: writes, datagrams, events and status.
 
 use super::Task;
-use super::publisher::log_event;
 use crate::Event;
 use crate::core::End;
 use crate::core::events::event::Refusal;
 use crate::core::types::quorum_status::LeaseState;
 use crate::driver::error::StopReason;
-use crate::output::log_missing_voters;
+use crate::log;
 
 impl Task {
     /// Sends the core's datagrams, and publishes its events and status. Returns the reason to stop,
@@ -36,7 +35,7 @@ impl Task {
         self.network.send(&mut self.core);
         let has_become_ready = self.joining.refresh(&self.core, || self.clocks.boot());
         if has_become_ready {
-            self.feeds.end_pause();
+            self.feeds.handle_joined();
         }
         self.feeds.refresh(&self.core, || self.clocks.boot());
         self.level_waits.refresh(&self.core, || self.clocks.boot());
@@ -55,7 +54,6 @@ impl Task {
             host.on_view(&self.core.identity().id, view);
         }
         while let Some(event) = self.core.poll_event() {
-            log_event(&event);
             self.incidents.handle_event(&self.core, &event, self.clocks.boot());
             self.platform.on_event(&event);
             self.on_event(&event);
@@ -98,14 +96,11 @@ impl Task {
                 }
                 self.seeds.look_up(&self.clocks);
             }
-            Event::FoundersMissing { ref names } if !names.is_empty() => {
-                log_missing_voters(event, self.core.members());
-            }
             Event::Ready => self.joins.handle_joined(),
             Event::Refused { by, reason: Refusal::RolledBack { highest } }
                 if self.core.is_rolled_back() =>
             {
-                tracing::error!(%by, %highest, "gossip.storage_rewound");
+                log::defer(move || tracing::error!(%by, %highest, "gossip.storage_rewound"));
             }
             Event::Refused { by, reason } => {
                 self.joins.handle_refusal(by, reason, self.clocks.boot());

@@ -8,7 +8,6 @@ use crate::core::Node as Core;
 use crate::core::types::view::ClusterId;
 use crate::driver::error::StopReason;
 use crate::driver::shared_status::SharedStatus;
-use crate::output::log_problem;
 use crate::{Event, Incarnation};
 
 /// The task's state that handles can watch.
@@ -88,10 +87,4 @@ impl Publisher {
     pub(super) fn close(self, reason: StopReason) {
         self.status.send_modify(|s| s.stopped = Some(reason));
     }
-}
-
-/// Logs every event for debugging, and warns about those that need an operator.
-pub(super) fn log_event(event: &Event) {
-    tracing::debug!(?event, "gossip.event");
-    log_problem(event);
 }

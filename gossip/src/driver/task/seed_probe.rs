@@ -14,6 +14,7 @@ use super::temporary_port::{Outcome, TemporaryPort};
 use crate::core::Node as Core;
 use crate::core::context::is_same_addr;
 use crate::core::types::time::Now;
+use crate::log;
 
 /// The first probes are half a `seed_retry_max` apart, 5 s by default, and cover two minutes. Later
 /// ones are this many times rarer, because the seed may simply be down.
@@ -68,7 +69,9 @@ impl SeedProbe {
                     port.send(core, network);
                     self.running = Some((seed, port));
                 }
-                Err(error) => tracing::debug!(%seed, %error, "gossip.seed_probe_failed"),
+                Err(error) => {
+                    log::defer(move || tracing::debug!(%seed, %error, "gossip.seed_probe_failed"))
+                }
             }
         }
     }

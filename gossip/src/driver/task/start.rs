@@ -61,6 +61,8 @@ pub(crate) struct Launch {
     /// The addresses of the seeds at the start.
     pub(crate) resolved: Vec<SocketAddr>,
     pub(crate) metadata: Metadata,
+    /// The entries of the node's status for which the metadata has no room.
+    pub(crate) displacing: Vec<(String, String)>,
     pub(crate) link: Box<dyn Link>,
     /// Whether the link is a UDP socket, and not a transport.
     pub(crate) has_udp_socket: bool,
@@ -137,6 +139,10 @@ pub(crate) fn start(
     if launch.chosen_lease.is_some() {
         core.enforce_lease_length();
     }
+    for (key, value) in &launch.displacing {
+        // Such an entry makes room for itself.
+        _ = core.set_metadata(clocks.now(), key, value);
+    }
     core.set_receive_capacity(launch.capacity.min);
     core.set_cookie_secret([random()?, random()?]);
     for notice in &launch.exits {
@@ -180,7 +186,8 @@ pub(crate) fn start(
         writes: WriteQueue::new(),
         publisher,
     };
-    let span = tracing::info_span!("gossip", node = %task.core.identity().id);
+    let span =
+        tracing::info_span!(target: "gossip::span", "gossip", node = %task.core.identity().id);
     // The future has tens of kilobytes. A debug build would copy it in every function that passes
     // it on, which can overflow the stack.
     Ok(Box::pin(task.run().instrument(span)))

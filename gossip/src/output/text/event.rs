@@ -246,10 +246,12 @@ macro_rules! routine_event {
             | Event::Verdict { .. }
     };
 }
+#[cfg(feature = "tokio")]
+pub(crate) use routine_event;
 
 /// What an operator or a program has to do about an event, if anything.
 #[deny(clippy::wildcard_enum_match_arm)]
-fn advice(event: &Event) -> Option<&'static str> {
+pub(crate) fn advice(event: &Event) -> Option<&'static str> {
     Some(match event {
         Event::SeedOfOtherCluster { .. } => "compare the cluster names, or use another seed",
         Event::ReleaseTooOld { .. } => "upgrade that node",
@@ -325,91 +327,6 @@ fn advice(event: &Event) -> Option<&'static str> {
         | Event::StoreFailed { .. }
         | Event::RequestDenied { .. } => return None,
     })
-}
-
-/// Logs the initial voters that are missing, beside the first few `members`, which may be the same
-/// hosts under other names.
-#[cfg(feature = "tokio")]
-pub(crate) fn log_missing_voters(event: &Event, members: impl Iterator<Item = crate::Member>) {
-    const PRESENT_MAX: usize = 20;
-    let Event::FoundersMissing { names } = event else { return };
-    let mut present =
-        Vec::from_iter(members.take(PRESENT_MAX).map(|it| it.record.identity.id.clone()));
-    present.sort_unstable();
-    tracing::warn!(?names, ?present, advice = advice(event), "gossip.founders_missing");
-}
-
-/// Logs a warning if the event needs an operator, because the program may not read its events. The
-/// names and fields are released.
-#[cfg(feature = "tokio")]
-#[deny(clippy::wildcard_enum_match_arm)]
-pub(crate) fn log_problem(event: &Event) {
-    use tracing::{error, warn};
-
-    let advice = advice(event);
-    match event {
-        Event::FoundersDiffer { by, theirs, ours, their_lease, our_lease } => {
-            warn!(?by, ?theirs, ?ours, ?their_lease, ?our_lease, advice, "gossip.founders_differ");
-        }
-        Event::FoundersMissing { names } if names.is_empty() => {
-            warn!(advice, "gossip.founders_missing");
-        }
-        // `log_missing_voters` adds the members.
-        Event::FoundersMissing { .. } => {}
-        Event::LeaseLengthUnfit { problem, .. } => {
-            warn!(%problem, advice, "gossip.lease_length_unfit");
-        }
-        Event::Votes { votes } if !votes.all_well() => warn!(%votes, "gossip.votes"),
-        Event::SeedOfOtherCluster { addr } => warn!(%addr, advice, "gossip.seed_of_other_cluster"),
-        Event::ReleaseTooOld { addr } => warn!(%addr, advice = %event, "gossip.release_too_old"),
-        Event::DuplicateCluster { .. } => error!(advice = %event, "gossip.duplicate_cluster"),
-        Event::OtherHistory { id } => error!(?id, advice = %event, "gossip.other_history"),
-        Event::FetchAbandoned { epoch } => warn!(%epoch, advice = %event, "gossip.fetch_abandoned"),
-        Event::StoreFailed { error } => warn!(%error, "gossip.store_failed"),
-        Event::TakeoverPending { by, wait, record_lost } => {
-            warn!(?by, ?wait, record_lost, advice, "gossip.takeover_pending");
-        }
-        Event::TakeoverCancelled { by } => warn!(?by, advice, "gossip.takeover_cancelled"),
-        Event::VoteNotHandedOver { has_store: false } => {
-            warn!(advice, "gossip.vote_not_handed_over");
-        }
-        Event::VoteNotHandedOver { has_store: true } => {
-            tracing::info!("gossip.vote_not_handed_over");
-        }
-        Event::StateNotHandedOver { version } => {
-            warn!(version, advice, "gossip.state_not_handed_over");
-        }
-        Event::HistoryAwaited => warn!(advice, "gossip.history_awaited"),
-        Event::Outdated { id, reads } => warn!(?id, reads = reads.get(), advice, "gossip.outdated"),
-        Event::VotersAwaited { names } => warn!(?names, advice, "gossip.voters_awaited"),
-        Event::HistoryAbandoned { view } => {
-            let leases: Vec<_> = view.leases.keys().collect();
-            warn!(
-                genesis = %view.cluster_id,
-                epoch = %view.epoch,
-                ?leases,
-                dead = view.tombstones.len(),
-                "gossip.history_abandoned"
-            );
-        }
-        Event::ClockOff { id, ahead } => warn!(%id, %ahead, advice, "gossip.clock_off"),
-        Event::ClockDrifts { ppm } => warn!(ppm, advice, "gossip.clock_drifts"),
-        Event::ClocksDisagree => warn!(advice, "gossip.clocks_disagree"),
-        Event::KeyUnknown { from, entry } => warn!(%from, %entry, advice, "gossip.key_unknown"),
-        // These are part of normal operation, in which members fail and the voters stay healthy.
-        routine_event!() | Event::Votes { .. } => {}
-        // The driver reacts to these itself, and logs a failed join or write, rolled-back storage
-        // or the reason to stop.
-        Event::SeedsSilent { .. }
-        | Event::Refused { .. }
-        | Event::Superseded { .. }
-        | Event::StorageFailed
-        | Event::Lagged { .. } => {}
-        // This is in the log of incidents.
-        Event::NameConflict { .. } => {}
-        // This is left to the program that reads the events.
-        Event::RequestDenied { .. } => {}
-    }
 }
 
 fn write_changes(f: &mut Formatter<'_>, id: &NodeId, changes: &[MetadataChange]) -> fmt::Result {

@@ -1,5 +1,6 @@
 //! Membership, metadata and events.
 
+mod defaults;
 mod detector;
 mod flush;
 mod pool;

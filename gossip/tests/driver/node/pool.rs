@@ -379,7 +379,7 @@ async fn a_balancer_gets_a_failed_service_again_ever_more_rarely_while_its_membe
     network.set_time_limit(5 * MINUTE);
     let node = start(&network, "one", &[]).await;
     let (up, connected) = (Arc::new(AtomicBool::new(false)), RefCell::new(Vec::new()));
-    let services = pool(&node).await.discover_reconnecting(|_| {
+    let services = pool(&node).await.discover(|_| {
         connected.borrow_mut().push(Instant::now());
         Connection { up: up.clone() }
     });

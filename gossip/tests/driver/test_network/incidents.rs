@@ -1,7 +1,11 @@
 //! What the library logs about members, the quorum and leases.
 
+use std::sync::Mutex;
+
+use gossip::Node;
 use gossip::testing::{Network, Outcome};
 use tokio::time::sleep;
+use tracing::Level;
 
 use super::{SECOND, output_of_own_process};
 
@@ -25,7 +29,12 @@ fn assert_says(lines: &[&str], phrases: &[&str]) {
 async fn an_incident_can_be_reconstructed_and_a_healthy_cluster_is_silent() -> Outcome {
     if let Some(log) = output_of_own_process() {
         assert_eq!(lines_of(&log, "healthy"), [""; 0]);
+        let start = Vec::from_iter(log.lines());
+        assert_says(&start, &["this node starts at", env!("CARGO_PKG_VERSION")]);
+        assert_says(&start, &["the voters of cluster", "are n1, n2, n3"]);
+        assert!(!log.split("STAGE").next().is_some_and(|start| start.contains("WARN")), "{log}");
         let cut = lines_of(&log, "cut");
+        assert_says(&cut, &["node=n1", "lease leader with token", "granted to n5"]);
         assert_says(&cut, &["suspect", "because", "member=\"n4\" incarnation="]);
         assert_says(&cut, &["WARN", "dead", "member=\"n4\""]);
         assert_says(&cut, &["WARN", "lost its quorum"]);
@@ -93,6 +102,89 @@ async fn a_mass_failure_and_a_flapping_member_do_not_flood_the_log() -> Outcome 
         sleep(SECOND / 2).await;
     }
     tracing::info!("STAGE end");
+    Ok(())
+}
+
+#[tokio::test(start_paused = true)]
+async fn a_pause_is_logged_and_so_is_the_end_of_each_trouble() -> Outcome {
+    if let Some(log) = output_of_own_process() {
+        assert!(!log.split("STAGE").next().is_some_and(|start| start.contains("WARN")), "{log}");
+        let stalls = lines_of(&log, "stall");
+        let about_n4 = |line: &&&str| line.contains("node=n1}") && line.contains("member=\"n4\"");
+        let mut verdicts =
+            stalls.iter().filter(about_n4).filter(|line| line.contains("the voters"));
+        assert!(verdicts.next().is_some_and(|first| first.contains("suspended")), "{stalls:#?}");
+        assert!(verdicts.next_back().is_some_and(|last| last.contains("alive")), "{stalls:#?}");
+        let pause = lines_of(&log, "pause");
+        assert_says(&pause, &["WARN", "node=n2", "did not run for"]);
+        assert_says(&pause, &["node=n1", "all voters are well again"]);
+        return Ok(());
+    }
+    log_to_stderr();
+    let network = Network::new(1);
+    network.set_time_limit(300 * SECOND);
+    let mut nodes = network.start_cluster(4).await?;
+    // So many joins are summarised.
+    for name in (0..25).map(|number| format!("joiner{number}")) {
+        nodes.push(network.host(&name).builder().start().await?);
+    }
+    sleep(70 * SECOND).await;
+    for joiner in nodes.split_off(4) {
+        joiner.leave().await?;
+    }
+    sleep(70 * SECOND).await;
+    for (stage, host, length) in [("stall", "n4", SECOND * 7 / 10), ("pause", "n2", 20 * SECOND)] {
+        tracing::info!("STAGE {stage}");
+        network.host(host).pause();
+        sleep(length).await;
+        network.host(host).resume();
+        sleep(10 * SECOND).await;
+    }
+    Ok(())
+}
+
+/// The subscriber hangs at the first line. Once it goes on, it panics once.
+#[tokio::test]
+async fn a_log_that_blocks_or_panics_stops_no_node_and_counts_what_it_drops() -> Outcome {
+    static STALL: Mutex<()> = Mutex::new(());
+    if let Some(log) = output_of_own_process() {
+        assert_says(&Vec::from_iter(log.lines()), &["gossip.log_lines_dropped", "count="]);
+        return Ok(());
+    }
+    let writer = || {
+        if let Ok(_first) = STALL.lock() {
+            panic!("standard error is closed");
+        }
+        std::io::stderr()
+    };
+    tracing_subscriber::fmt()
+        .with_ansi(false)
+        .with_max_level(Level::DEBUG)
+        .with_writer(writer)
+        .init();
+    let (resume, resumed) = std::sync::mpsc::channel::<()>();
+    let (stall, stalled) = std::sync::mpsc::channel();
+    std::thread::spawn(move || {
+        let _stall = STALL.lock();
+        _ = (stall.send(()), resumed.recv());
+    });
+    stalled.recv()?;
+
+    let one = Node::builder("log", "one").start().await?;
+    let two = Node::builder("log", "two").seed(one.addr().to_string()).start().await?;
+    two.ready().await?;
+    (0..5000).for_each(|_| gossip::log::defer(|| {}));
+    assert_eq!(two.leave().await?.acknowledged, 1);
+
+    drop(resume);
+    let (done, written) = std::sync::mpsc::channel();
+    // This too is dropped for as long as the queue is full.
+    while written.try_recv().is_err() {
+        let done = done.clone();
+        gossip::log::defer(move || _ = done.send(()));
+        sleep(SECOND / 100).await;
+    }
+    one.shutdown().await;
     Ok(())
 }
 

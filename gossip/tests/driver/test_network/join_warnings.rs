@@ -1,7 +1,7 @@
 //! A node that cannot join, or has settings that will not work, says so in the log.
 
+use gossip::Node;
 use gossip::testing::{Network, Outcome};
-use gossip::{Config, Node};
 use tokio::time::sleep;
 
 use super::{SECOND, output_of_own_process};
@@ -28,28 +28,6 @@ async fn a_wrong_seed_and_a_name_in_use_are_logged_every_ten_minutes() -> Outcom
         sleep(30 * SECOND).await;
     }
     sleep(600 * SECOND).await;
-    Ok(())
-}
-
-#[tokio::test(start_paused = true)]
-async fn settings_that_replace_the_named_voters_are_logged() -> Outcome {
-    if let Some(log) = output_of_own_process() {
-        let warnings = Vec::from_iter(log.lines().filter(|line| line.contains("voters_discarded")));
-        assert!(matches!(warnings[..], [line] if line.contains(r#"["lost"]"#)), "{log}");
-        return Ok(());
-    }
-    tracing_subscriber::fmt().with_writer(std::io::stderr).init();
-    let network = Network::new(1);
-    let named = |name: &str| Node::builder("demo", name).voters([name]).data_dir("data");
-    let file = || Config::builder("demo");
-    for (host, builder) in [
-        ("lost", named("lost").configure(|_| file())),
-        ("changed", named("changed").configure(|config| config.threshold(6.0))),
-        ("in_file", named("in_file").configure(|_| file().voters(["in_file"]))),
-        ("again", named("again").configure(|_| file()).voters(["again"])),
-    ] {
-        network.host(host).attach(builder).start().await?;
-    }
     Ok(())
 }
 

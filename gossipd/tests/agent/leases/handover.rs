@@ -75,7 +75,7 @@ async fn a_client_resumes_with_its_id_and_is_promised_nothing_new_until_then() {
 }
 
 #[tokio::test]
-async fn a_handover_that_is_damaged_or_not_private_is_ignored_and_without_leases_there_is_none() {
+async fn a_handover_that_is_damaged_or_not_private_is_ignored() {
     let faults: [fn(&std::path::Path); 2] = [
         |file| fs::write(file, "{").expect("writable"),
         |file| fs::set_permissions(file, fs::Permissions::from_mode(0o666)).expect("it is ours"),
@@ -91,9 +91,5 @@ async fn a_handover_that_is_damaged_or_not_private_is_ignored_and_without_leases
         agent.start_again().await;
         assert_eq!(read(&agent.socket, "GET /v1/self").1["incarnation"], before + 1);
         assert_eq!(read(&agent.socket, "PUT /v1/leases/db?id=me").0, 404);
-
-        signal(agent.process.pid(), Signal::USR2);
-        assert_eq!(agent.process.end().await, Some(0));
-        assert!(!file.exists());
     }
 }

@@ -11,7 +11,7 @@ const SECOND: Duration = Duration::from_secs(1);
 /// After how many intervals of silence a detector reaches a threshold that has heard `heartbeats`,
 /// one a second, each up to 50 ms late. With `losses`, each fiftieth is lost.
 fn silences(heartbeats: u32, losses: bool) -> impl Fn(f64) -> String {
-    let mut detector = PhiDetector::new(Config::new(SECOND)).unwrap();
+    let mut detector = PhiDetector::new(Config::unbounded(SECOND)).unwrap();
     let mut last = Duration::ZERO;
     for seq in (0..heartbeats).filter(|seq| !losses || seq % 50 != 49) {
         last = SECOND * seq + Duration::from_millis(u64::from(seq) * 7_919 % 50);

@@ -83,7 +83,7 @@ impl TryFrom<Written> for Config {
         };
         let base = match (duration("interval", written.interval_ms)?, written.recommended) {
             (Some(interval), true) => Self::recommended(interval),
-            (Some(interval), false) => Self::new(interval),
+            (Some(interval), false) => Self::unbounded(interval),
             (None, true) => return Err(Refused::NoInterval),
             (None, false) => Self::learning(),
         };

@@ -23,7 +23,7 @@ fn one_silence_in_sixteen_may_last_until_the_limit() {
     for (config, longest) in [
         (recommended, SECOND * 10),
         (recommended.timeout_max(SECOND * 6), SECOND * 6),
-        (Config::new(SECOND).timeout_min(ms(2_500)), SECOND * 10),
+        (Config::unbounded(SECOND).timeout_min(ms(2_500)), SECOND * 10),
     ] {
         let counts = timeouts(config);
         assert!(counts.keys().eq(&[ms(2_500), longest]), "{counts:?}");

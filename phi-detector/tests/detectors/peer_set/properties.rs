@@ -139,7 +139,7 @@ proptest! {
         steps in prop::collection::vec((calls(), 0..9_u8, times()), 0..300),
     ) {
         let interval = Duration::from_micros(interval_us);
-        let config = if has_bounds { Config::recommended(interval) } else { Config::new(interval) };
+        let config = if has_bounds { Config::recommended(interval) } else { Config::unbounded(interval) };
         let mut caller = Caller::new(config, remove_after, disconnects);
         for (call, peer, now) in steps {
             caller.call(call, peer, now);

@@ -103,7 +103,7 @@ fn clients_that_stall_do_not_slow_down_the_steady_ones() {
 
 #[test]
 fn settings_without_bounds_learn_too() {
-    let peers = PeerSet::new(Config::new(SECOND), 4.0).unwrap();
+    let peers = PeerSet::new(Config::unbounded(SECOND), 4.0).unwrap();
     let run = run_in(peers, 500, |_, _, random| random < 1);
     assert!((ms(2_000)..ms(3_500)).contains(&median(&run.timeouts)), "{:?}", median(&run.timeouts));
 }
@@ -176,7 +176,7 @@ fn a_level_never_falls_during_a_silence_although_the_tables_change() {
 #[test]
 fn suspects_that_stay_connected_after_all_do_not_lengthen_the_timeouts() {
     let timeout = |disconnects| {
-        let peers = PeerSet::new(Config::new(SECOND), 1.2).unwrap();
+        let peers = PeerSet::new(Config::unbounded(SECOND), 1.2).unwrap();
         let run = run_in(peers.disconnects_suspects(disconnects), 300, |_, _, random| random < 4);
         median(&run.timeouts)
     };

@@ -56,7 +56,7 @@ fn hex(bytes: &[u8]) -> String {
 
 /// The detector's `Config` with no, one and all settings, and with the recommended ones.
 fn detector_configs(out: &Path) -> Result<()> {
-    let fixed = phi_detector::Config::new(100 * MS);
+    let fixed = phi_detector::Config::unbounded(100 * MS);
     let full = fixed
         .first_interval(1500 * MS)
         .timeout_min(Duration::from_micros(250_500))
@@ -123,7 +123,8 @@ fn keys(out: &Path, gossipd: &Path) -> Result<()> {
 /// made up for by a probe.
 fn learnt(out: &Path) -> Result<()> {
     for (name, heartbeats) in [("new", 1), ("short", 50), ("long", 20_000_u32)] {
-        let mut detector = ProbingDetector::new(phi_detector::Config::new(100 * MS), 10 * MS)?;
+        let mut detector =
+            ProbingDetector::new(phi_detector::Config::unbounded(100 * MS), 10 * MS)?;
         for seq in 0..heartbeats {
             let (due, jitter) = (100 * MS * seq, MS * (seq * 7919 % 13) / 4);
             if seq % 7 == 6 {

@@ -54,7 +54,7 @@ impl Detector {
     pub(crate) fn new(interval: Duration, prior: Option<&Prior>) -> Self {
         // A node replies once it gets a CPU. With a quarter instead of a third, new detectors err
         // twice as often under loss.
-        let (config, first_answer) = (Config::new(interval), read_delay_max(interval) / 3);
+        let (config, first_answer) = (Config::unbounded(interval), read_delay_max(interval) / 3);
         let phi = match prior {
             Some(Prior(heartbeats, answers)) => {
                 ProbingDetector::with_prior(config, first_answer, heartbeats, answers)

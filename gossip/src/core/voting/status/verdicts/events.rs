@@ -12,7 +12,8 @@ use crate::core::types::view::View;
 
 impl Verdicts {
     /// Reports the verdicts that are new in `view`, also those on an incarnation that a later one
-    /// has already replaced.
+    /// has already replaced. It omits only the deaths that were history when this process learnt
+    /// its first view, and of which it knows that they are over.
     pub(crate) fn report_decided(
         &mut self,
         cx: &mut Context,
@@ -20,6 +21,7 @@ impl Verdicts {
         view: &View,
         before: Option<&View>,
     ) {
+        let first_epoch = *self.first_epoch.get_or_insert(view.epoch);
         let mut decided = Vec::new();
         for (id, gone) in view.tombstones.iter() {
             if view.is_new_since(gone.epoch, before) {
@@ -35,10 +37,16 @@ impl Verdicts {
         // A node that catches up skips views, but its events must still come in the order of the
         // decisions.
         decided.sort_by_key(|(epoch, ..)| *epoch);
-        for (_, id, incarnation, verdict) in decided {
+        for (epoch, id, incarnation, verdict) in decided {
             let key = id.key();
             self.estimates.reset_estimate(key);
             let latest = self.incarnation(membership, key).unwrap_or(incarnation).max(incarnation);
+            if matches!(verdict, Verdict::Dead { .. })
+                && epoch <= first_epoch
+                && latest > incarnation
+            {
+                continue;
+            }
             let last = LastReport { id: id.clone(), incarnation: latest, verdict: Some(verdict) };
             self.reported.insert(key, last);
             cx.events.push(Event::Verdict { id, incarnation, verdict });
@@ -125,6 +133,7 @@ impl Verdicts {
         mut previous: Self,
         members: &mut Membership,
     ) {
+        self.first_epoch = previous.first_epoch.or(self.first_epoch);
         if mutant!(ForgetsReportedVerdicts) {
             return;
         }

@@ -30,6 +30,8 @@ const IN_TOUCH_INTERVALS: u32 = 20;
 pub(crate) struct Verdicts {
     estimates: Estimates,
     reported: Reported,
+    /// The epoch of the first view of this process.
+    first_epoch: Option<crate::core::types::view::Epoch>,
     pub(crate) contacts: Contacts,
     /// The voters that were in touch at the last update.
     pub(crate) in_touch: InTouch,

@@ -1,0 +1,129 @@
+//! What the obvious calls answer before a node has joined, while it is cut off, and after a
+//! restart.
+
+use std::time::Duration;
+
+use gossip::error::{ConfigError, StartError};
+use gossip::testing::{Network, Outcome};
+use gossip::{Config, Event, Incarnation, Metadata, Node, Verdict};
+use tokio::time::{sleep, timeout};
+
+use crate::common::{id, in_quorum};
+
+const SECOND: Duration = Duration::from_secs(1);
+
+#[tokio::test(start_paused = true)]
+async fn a_pool_is_empty_until_the_node_has_joined_but_not_when_it_rejoins() -> Outcome {
+    let network = Network::new(1);
+    let _nodes = network.start_cluster(3).await?;
+    let host = network.host("late");
+    network.partition(&["late"]);
+    let late = host.builder().start().await?;
+    let pool = late.pool().build().await?;
+    sleep(10 * SECOND).await;
+    assert!(pool.snapshot().is_empty());
+    network.heal();
+    late.ready().await?;
+    assert_eq!(pool.snapshot().len(), 4);
+
+    let before = late.identity().await?.incarnation;
+    let emptied = pool.wait_for(|members| members.is_empty());
+    host.pause();
+    sleep(5 * SECOND).await;
+    host.resume();
+    assert!(timeout(10 * SECOND, emptied).await.is_err());
+    assert!(late.identity().await?.incarnation > before);
+    Ok(())
+}
+
+#[tokio::test(start_paused = true)]
+async fn workers_are_the_other_members_of_a_default_pool() -> Outcome {
+    let network = Network::new(1);
+    let nodes = network.start_cluster_without_voters(4).await?;
+    nodes[1].set_draining(true).await?;
+    nodes[2].set_ready(false).await?;
+    sleep(SECOND).await;
+    let workers = nodes[0].workers().await?;
+    assert_eq!(Vec::from_iter(workers.iter().map(|it| &it.record.identity.id)), [nodes[3].id()]);
+    Ok(())
+}
+
+#[tokio::test(start_paused = true)]
+async fn a_newcomer_hears_only_of_the_old_deaths_that_still_hold() -> Outcome {
+    let network = Network::new(1);
+    let _nodes = network.start_cluster(5).await?;
+    ["n4", "n5"].iter().for_each(|name| network.host(name).crash());
+    sleep(5 * SECOND).await;
+    network.host("n4").restart();
+    let _n4 = network.host("n4").builder().start().await?;
+    sleep(5 * SECOND).await;
+    let newcomer = network.host("newcomer").builder().start().await?;
+    let (mut events, mut dead) = (newcomer.events(), Vec::new());
+    while let Ok(Some(event)) = timeout(5 * SECOND, events.next()).await {
+        if let Event::Verdict { id, verdict: Verdict::Dead { .. }, .. } = event {
+            dead.push(id);
+        }
+    }
+    assert_eq!(dead, [id("n5")]);
+    Ok(())
+}
+
+#[tokio::test(start_paused = true)]
+async fn a_node_that_is_cut_off_names_neither_itself_as_holder_nor_a_newcomer_as_absent() -> Outcome
+{
+    let network = Network::new(1);
+    let nodes = network.start_cluster(4).await?;
+    let _lease = nodes[3].acquire("job").await?;
+    let mut holders = nodes[3].watch_holder("job").await?;
+    assert!(holders.next().await?.is_some());
+    let host = network.host("newcomer");
+    network.partition(&["n4"]);
+    assert_eq!(timeout(2 * SECOND, holders.next()).await??, None);
+    assert_eq!(nodes[3].holder("job").await?, None);
+
+    let incarnation = host.builder().start().await?.identity().await?.incarnation;
+    assert!(
+        timeout(20 * SECOND, nodes[3].wait_for_end(&id("newcomer"), incarnation)).await.is_err()
+    );
+    let absent = nodes[0].wait_for_end(&id("nobody"), Incarnation::FIRST).await?;
+    assert_eq!(absent, gossip::member::Ending::Absent);
+    Ok(())
+}
+
+#[tokio::test(start_paused = true)]
+async fn settings_from_a_file_keep_what_was_set_before() -> Outcome {
+    let network = Network::new(1);
+    let builder = || {
+        let builder = Node::builder("demo", "n1").voters(["n1"]).data_dir("data").lease(7 * SECOND);
+        network.host("n1").attach(builder)
+    };
+    let refused = builder().configure(|_| Config::builder("other")).start().await;
+    assert!(matches!(refused, Err(StartError::Config(ConfigError::TwoClusters { .. }))));
+    let node = builder().configure(|_| Config::builder("demo").fast()).start().await?;
+    in_quorum(&node).await;
+    assert_eq!(node.view().await?.map(|view| view.lease_length()), Some(7 * SECOND));
+    Ok(())
+}
+
+#[tokio::test(start_paused = true)]
+async fn a_node_that_starts_with_full_metadata_can_be_drained() -> Outcome {
+    let network = Network::new(1);
+    let nodes = network.start_cluster_without_voters(1).await?;
+    let builder = (0..Metadata::COUNT_MAX)
+        .fold(network.host("full").builder(), |builder, number| {
+            builder.metadata(format!("k{number}"), "")
+        });
+    let full = builder.ready(false).start().await?;
+    let published = async || {
+        sleep(SECOND).await;
+        let member = nodes[0].member(full.id()).await.expect("runs").expect("listed");
+        member.record.metadata.clone()
+    };
+    assert!(!published().await.is_ready());
+    full.set_draining(true).await?;
+    assert!(published().await.is_draining());
+    full.set_draining(false).await?;
+    full.set_ready(true).await?;
+    assert_eq!(published().await.iter().filter(|(key, _)| key.starts_with('k')).count(), 16);
+    Ok(())
+}
