@@ -3,6 +3,7 @@
 use std::io;
 use std::net::SocketAddr;
 use std::path::PathBuf;
+use std::pin::pin;
 use std::time::Duration;
 
 use anyhow::Context as _;
@@ -45,8 +46,7 @@ pub(crate) struct Options {
 }
 
 pub(crate) async fn run(options: Options) -> anyhow::Result<()> {
-    let stop_signal = stop_signal().context("cannot listen for signals")?;
-    // Listen before joining, because other nodes send requests as soon as they know this one.
+    let mut stop_signal = pin!(stop_signal().context("cannot listen for signals")?);
     let api = options.api;
     anyhow::ensure!(!api.ip().is_unspecified(), "--api {api}: give an address of this host");
     let listener = TcpListener::bind(api).await.with_context(|| format!("--api {api}"))?;
@@ -56,11 +56,18 @@ pub(crate) async fn run(options: Options) -> anyhow::Result<()> {
         .seeds(options.seeds)
         .voters(options.voters)
         .data_dir(options.data)
+        .ready(false)
         .metadata("api", listener.local_addr()?.to_string());
     if let Some(keys) = options.keys {
         builder = builder.key_file(keys);
     }
     let node = builder.start_on_thread().await?;
+    // Until it has joined, this node could route no request.
+    tokio::select! {
+        joined = node.ready() => joined?,
+        () = &mut stop_signal => return Ok(()),
+    }
+    node.set_ready(true).await?;
     let pool = node.pool().with_key("api").build().await?;
 
     let (stop_server, server_stopped) = oneshot::channel::<()>();

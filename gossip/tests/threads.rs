@@ -78,6 +78,8 @@ async fn nothing_is_left_of_a_node_that_has_stopped() {
         // A grant is written to the disk. That must need no further thread, which the system might
         // refuse.
         drop(soon("a grant", node.acquire("db")).await.expect("granted"));
+        // The log has a thread only while it has lines to write.
+        until("the end of the log's thread", async || threads().len() <= 2).await;
         let mut names = threads();
         names.sort();
         assert_eq!(names, ["gossip", "gossip-disk"]);

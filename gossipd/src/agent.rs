@@ -91,6 +91,16 @@ impl Agent {
         if self.has_joined().await? { Ok(()) } else { Err(Problem::joining()) }
     }
 
+    /// Also fails during a rejoin, when a running member may be missing from the list.
+    pub(crate) async fn require_member_list(&self, unlisted: &NodeId) -> Result<(), Problem> {
+        self.require_joined().await?;
+        if self.0.joining.is_rejoining(self.node(), unlisted).await? {
+            Err(Problem::joining())
+        } else {
+            Ok(())
+        }
+    }
+
     /// What the next agent needs to publish the same metadata.
     pub(crate) async fn metadata_for_handover(&self) -> Inherited {
         self.0.metadata.for_handover().await

@@ -10,8 +10,8 @@ use std::sync::Arc;
 use std::sync::atomic::{AtomicBool, Ordering};
 use std::time::Duration;
 
-use gossip::Node;
 use gossip::error::Stopped;
+use gossip::{Incarnation, Node, NodeId};
 use tokio::time::{sleep, timeout};
 
 use crate::task::spawn;
@@ -21,6 +21,8 @@ const ALONE_AFTER: Duration = Duration::from_secs(30);
 /// How long the rest of the member list may take to arrive after the first member, and the first
 /// heartbeats of those members.
 const SETTLE_INTERVALS: u32 = 10;
+/// How long a request waits for the member list of a node that is rejoining.
+const LIST_TIMEOUT: Duration = Duration::from_secs(1);
 
 /// What an agent knows at its start.
 #[derive(Debug)]
@@ -30,11 +32,13 @@ pub(crate) struct Start {
     /// Whether the node has seeds or a store, and so knows by itself when it has joined.
     pub(crate) has_contacts: bool,
     pub(crate) interval: Duration,
+    pub(crate) incarnation: Incarnation,
 }
 
 #[derive(Debug)]
 pub(crate) struct Joining {
     awaits_others: Arc<AtomicBool>,
+    first_incarnation: Incarnation,
 }
 
 impl Joining {
@@ -53,13 +57,27 @@ impl Joining {
                 set_marker(start.marker, true);
             }
         });
-        Self { awaits_others }
+        Self { awaits_others, first_incarnation: start.incarnation }
     }
 
     pub(crate) async fn is_over(&self, node: &Node) -> Result<bool, Stopped> {
         // The answer is there at once, or not yet.
         let is_ready = timeout(Duration::ZERO, node.ready()).await.ok().transpose()?.is_some();
         Ok(is_ready && !self.awaits_others.load(Ordering::Relaxed))
+    }
+
+    /// Whether a later incarnation still lacks the member list, and `unlisted` may be in it.
+    pub(crate) async fn is_rejoining(
+        &self,
+        node: &Node,
+        unlisted: &NodeId,
+    ) -> Result<bool, Stopped> {
+        if node.identity().await?.incarnation == self.first_incarnation {
+            return Ok(false);
+        }
+        // That call waits for the list.
+        let answer = timeout(LIST_TIMEOUT, node.is_replaced(unlisted, Incarnation::MAX)).await;
+        Ok(answer.ok().transpose()?.is_none())
     }
 }
 

@@ -84,6 +84,11 @@ pub(crate) async fn run(
             .map_or_else(|| socket.path().with_added_extension("joined"), |dir| dir.join("joined")),
         has_contacts: settings.seeds().next().is_some() || settings.value("store").is_some(),
         interval: config.interval(),
+        incarnation: node
+            .identity()
+            .await
+            .map_err(Failure::system("this member cannot start"))?
+            .incarnation,
     };
     let agent = Agent::new(node, settings, metadata, args.pool_hold, start);
     agent.client_leases().inherit(agent.node(), &holders).await;

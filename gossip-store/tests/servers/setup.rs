@@ -40,7 +40,15 @@ fn files_and_names_are_checked() {
         fs::write(dir.path().join(name), text).unwrap();
         dir.path().join(name)
     };
-    let etcd = || Etcd::new(["db1:2379"], "key").unwrap();
+    let etcd = || Etcd::new(["db1:2379"], "key").unwrap().insecure(true);
+    let password = file("password", "secret");
+    assert_fails(etcd().insecure(false).with_user("orders", &password), "in the clear");
+    assert!(
+        Etcd::new(["[::1]:2379", "localhost:2379"], "key")
+            .unwrap()
+            .with_user("orders", &password)
+            .is_ok()
+    );
     assert_fails(
         etcd().with_user("orders", dir.path().join("absent")),
         "cannot read the password from",

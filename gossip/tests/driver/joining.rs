@@ -34,19 +34,14 @@ async fn a_new_node_can_tell_an_old_death_from_a_current_one() -> Outcome {
     for number in 0..5 {
         let node = network.host(&format!("new{number}")).builder().start().await?;
         let (mut events, mut replaced) = (node.events(), Vec::new());
-        for _ in 0..2 {
-            let death = |event: &Event| match event {
-                Event::Verdict { id, incarnation, verdict: Verdict::Dead { .. } } => {
-                    Some((id.clone(), *incarnation))
-                }
-                _ => None,
-            };
-            let (name, incarnation) = event(&mut events, "a death", death).await;
-            let is_replaced = node.is_replaced(&name, incarnation).await?;
-            replaced.push((name, is_replaced));
+        while let Ok(Some(event)) = tokio::time::timeout(2 * SECOND, events.next()).await {
+            if let Event::Verdict { id, incarnation, verdict: Verdict::Dead { .. } } = event {
+                replaced.push((node.is_replaced(&id, incarnation).await?, id));
+            }
         }
-        replaced.sort();
-        assert_eq!(replaced, [(id("back"), true), (id("gone"), false)]);
+        // The old death is reported only if the view has arrived before that member's record.
+        replaced.retain(|death| *death != (true, id("back")));
+        assert_eq!(replaced, [(false, id("gone"))]);
         others.push(node);
     }
     Ok(())

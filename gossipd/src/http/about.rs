@@ -3,12 +3,10 @@
 
 use std::collections::BTreeMap;
 use std::sync::Arc;
-use std::time::Duration;
 
 use gossip::report::{self, Report};
 use gossip::voters::View;
 use gossip::{Incarnation, NodeId, Status, Suspicion, Verdict};
-use tokio::time::timeout;
 
 use super::json::Json;
 use super::request::Named;
@@ -18,8 +16,6 @@ use crate::event_log::Entry;
 
 /// The largest number of events in an answer.
 const EVENTS_MAX: usize = 40;
-/// How long a request waits for the member list of a node that is rejoining.
-const LIST_TIMEOUT: Duration = Duration::from_secs(1);
 
 pub(super) async fn about(
     ToRead(agent): ToRead,
@@ -28,11 +24,7 @@ pub(super) async fn about(
     let id = NodeId::new(&name).map_err(|error| Problem::invalid(error.to_string()))?;
     let node = agent.node();
     if node.member(&id).await?.is_none() {
-        // Without the member list, a running node would seem to be gone. This also waits for the
-        // list after a rejoin.
-        agent.require_joined().await?;
-        let has_list = timeout(LIST_TIMEOUT, node.is_replaced(&id, Incarnation::MAX));
-        has_list.await.map_err(|_| Problem::joining())??;
+        agent.require_member_list(&id).await?;
     }
     let (member, verdict, view) =
         (node.member(&id).await?, node.verdict(&id).await?, node.view().await?);

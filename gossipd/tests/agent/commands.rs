@@ -65,7 +65,7 @@ fn three_agents_are_asked_changed_and_left() {
     assert!(n1.process.0.wait().expect("it ends").success());
     assert!(!n1.socket.exists());
     assert!(lines.last().is_some_and(|line| line.ends_with("this node has stopped: left")));
-    assert!(watch.wait().expect("it ends").success());
+    assert_eq!(watch.wait().expect("it ends").code(), Some(69));
 }
 
 /// A rolling update stops the next voter when this one is ready.

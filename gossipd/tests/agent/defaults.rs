@@ -42,7 +42,7 @@ fn a_node_is_not_gone_because_the_agent_has_not_joined_or_the_name_is_misspelt()
     let silent = UdpSocket::bind("127.0.0.1:0").expect("a socket");
     let seed = silent.local_addr().expect("an address").to_string();
     let late = Agent::launch("late", None, &["--seeds", &seed]);
-    late.until(&["settings"], "seeds");
+    eventually("the start", || status(&late, &["settings"]) == Some(0));
     assert_eq!(status(&late, &["wait", "gone", "n1", "--timeout", "0s"]), Some(75));
 }
 
@@ -53,7 +53,7 @@ fn an_agent_that_has_been_in_a_cluster_is_joining_until_it_gets_its_seeds() {
     eventually("the file", || n2.dir().join("data/joined").exists());
     n2.kill();
     n2.process = Process::spawn(&mut Agent::command_to_run(n2.dir(), "n2", None, &[]));
-    n2.until(&["settings"], "seeds");
+    eventually("the start", || status(&n2, &["settings"]) == Some(0));
     assert_eq!(n2.status("GET", "/v1/pool"), (503, "joining".to_owned()));
     n2.ask(&["seeds", &n1.addr()]);
     n2.ask(&["wait", "ready", "--timeout", "20s"]);

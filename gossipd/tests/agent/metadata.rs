@@ -78,10 +78,12 @@ fn stored_entries_that_no_longer_fit_do_not_prevent_a_start() {
     agent.ask(&["meta", "set", "a", &long]);
     agent.ask(&["drain"]);
     agent.restart("n1", &["--meta", &format!("b={long},c=0123456789012345")]);
-    assert_eq!(
-        metadata(&agent),
-        json!({"b": long, "c": "0123456789012345", "gossip.draining": "true"})
-    );
+    let short = "0123456789012345";
+    assert_eq!(metadata(&agent), json!({"a": long, "c": short, "gossip.draining": "true"}));
+    agent.ask(&["undrain"]);
+    assert_eq!(metadata(&agent), json!({"a": long, "b": long, "c": short}));
+    agent.restart("n1", &["--meta", &format!("b={long},c={long}")]);
+    assert_eq!(metadata(&agent), json!({"b": long, "c": long}));
 }
 
 #[test]

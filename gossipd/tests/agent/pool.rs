@@ -97,7 +97,7 @@ fn a_watcher_sees_members_come_and_crash_and_no_empty_pool_when_its_agent_ends()
     assert!(pools.any(|pool| pool == ["n2"]));
     n1.ask(&["leave"]);
     assert_eq!(pools.last().filter(Vec::is_empty), None);
-    assert!(watch.wait().expect("it ends").success());
+    assert_eq!(watch.wait().expect("it ends").code(), Some(69));
 }
 
 #[test]

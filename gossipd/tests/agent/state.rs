@@ -64,7 +64,7 @@ fn what_one_member_writes_another_gets_lists_and_watches() {
     assert_eq!(next(), "n1 is gone");
     assert!(error(&n2, &["state", "list", "n1"]).1.contains("this copy is gone"));
     n2.ask(&["leave"]);
-    assert!(watch.wait().expect("it ends with the agent").success());
+    assert_eq!(watch.wait().expect("it ends with the agent").code(), Some(69));
 }
 
 #[test]
@@ -121,7 +121,7 @@ fn limits_and_permissions_apply_to_state() {
         answer
     };
     assert!(over_tcp(&head(0)).starts_with("HTTP/1.0 403"));
-    let read = over_tcp("GET /v1/members/n1/state/k HTTP/1.0\r\nHost: localhost\r\n\r\n");
+    let read = agent.send(b"GET /v1/members/n1/state/k HTTP/1.0\r\nHost: localhost\r\n\r\n");
     assert!(
         read.contains("application/octet-stream")
             && read.contains("nosniff")

@@ -15,7 +15,7 @@ pub(super) fn for_detector(settings: &Settings) -> [Block; 2] {
         format!("recommended({interval})")
     } else {
         let [min, max] = [settings.timeout_min(), settings.timeout_max].map(in_rust);
-        format!("new({interval})\n    .timeout_min({min})\n    .timeout_max({max})")
+        format!("unbounded({interval})\n    .timeout_min({min})\n    .timeout_max({max})")
     };
     let code = format!(
         "let config = phi_detector::Config::{config};\nlet threshold = {:?};",

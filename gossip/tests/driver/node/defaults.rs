@@ -26,6 +26,7 @@ async fn a_pool_is_empty_until_the_node_has_joined_but_not_when_it_rejoins() -> 
     late.ready().await?;
     assert_eq!(pool.snapshot().len(), 4);
 
+    sleep(5 * SECOND).await;
     let before = late.identity().await?.incarnation;
     let emptied = pool.wait_for(|members| members.is_empty());
     host.pause();

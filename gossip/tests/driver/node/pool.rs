@@ -45,6 +45,7 @@ async fn a_pool_follows_readiness_metadata_draining_and_leaving() {
         .start()
         .await
         .expect("starts");
+    two.ready().await.expect("runs");
     let own = pool(&two).await;
     let all = one.pool().include_unready().in_zone("b").hold(LONG).build().await.expect("runs");
     sized(&all, 1).await;
@@ -137,7 +138,7 @@ async fn the_pool_of_a_stopped_node_is_empty_and_its_changes_end() {
 }
 
 #[tokio::test(start_paused = true)]
-async fn a_node_with_full_metadata_is_in_the_pool_and_is_told_that_it_cannot_drain() {
+async fn a_node_with_full_metadata_is_in_the_pool_until_it_drains() {
     let network = network();
     let full = builder(&network, "one", &[])
         .metadata("zone", "x".repeat(252))
@@ -145,13 +146,9 @@ async fn a_node_with_full_metadata_is_in_the_pool_and_is_told_that_it_cannot_dra
     let one = full.ready(false).ready(true).weight(1).start().await.expect("starts");
     let pool = pool(&one).await;
     assert!(!one.set_ready(true).await.expect("needs no room"));
-    let refused = one.set_draining(true).await;
-    assert!(matches!(
-        refused,
-        Err(NodeError::Metadata(MetadataError::Total { len }))
-            if len == Metadata::TOTAL_LEN_MAX + 19
-    ));
     assert!(pool.snapshot().owns("key"));
+    assert!(one.set_draining(true).await.expect("it makes room"));
+    assert!(pool.snapshot().is_empty());
     assert!(matches!(one.pool().with_key("").build().await, Err(NodeError::Metadata(_))));
 }
 

@@ -118,8 +118,8 @@ fn a_partially_connected_member_can_still_drain() {
         let now = cluster.world.hosts[last].now(cluster.world.now);
         cluster.world.hosts[last].node.as_mut().expect("it runs").set_metadata(now, key, "true")
     };
-    // One of the 16 entries stays free.
-    for number in 0..15 {
+    // No more entries fit.
+    for number in 0..13 {
         set(&mut cluster, &format!("k{number}")).expect("fits");
     }
     cluster.set_rules(cut(vec![last], (1..last).collect()));
