@@ -170,6 +170,7 @@ impl Voting {
         hash: Option<ViewHash>,
     ) {
         env.detection.notes_mut(at).views.note_stored(beat.epoch);
+        self.verdicts.note_epoch(beat.epoch);
         if let Some(hash) = hash {
             self.on_view_hash(env, at, beat.epoch, hash);
         }

@@ -100,9 +100,10 @@ impl Voting {
             // The quorum draws from a sequence of its own.
             rng_seed: rng_seed ^ 1,
         };
+        let quorum = Quorum::new(cx.now, start);
         Self {
-            quorum: Quorum::new(cx.now, start),
-            verdicts: Verdicts::default(),
+            verdicts: Verdicts::new(quorum.view().map(|view| view.epoch)),
+            quorum,
             restorations: Restorations::default(),
             health: VoterMonitor::default(),
             auto_voters: AutoVoters::default(),

@@ -58,14 +58,18 @@ async fn a_newcomer_hears_only_of_the_old_deaths_that_still_hold() -> Outcome {
     network.host("n4").restart();
     let _n4 = network.host("n4").builder().start().await?;
     sleep(5 * SECOND).await;
-    let newcomer = network.host("newcomer").builder().start().await?;
-    let (mut events, mut dead) = (newcomer.events(), Vec::new());
-    while let Ok(Some(event)) = timeout(5 * SECOND, events.next()).await {
-        if let Event::Verdict { id, verdict: Verdict::Dead { .. }, .. } = event {
-            dead.push(id);
+    let mut newcomers = Vec::new();
+    for number in 0..8 {
+        let newcomer = network.host(&format!("newcomer{number}")).builder().start().await?;
+        let (mut events, mut dead) = (newcomer.events(), Vec::new());
+        while let Ok(Some(event)) = timeout(2 * SECOND, events.next()).await {
+            if let Event::Verdict { id, verdict: Verdict::Dead { .. }, .. } = event {
+                dead.push(id);
+            }
         }
+        assert_eq!(dead, [id("n5")]);
+        newcomers.push(newcomer);
     }
-    assert_eq!(dead, [id("n5")]);
     Ok(())
 }
 

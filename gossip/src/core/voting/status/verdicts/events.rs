@@ -12,8 +12,8 @@ use crate::core::types::view::View;
 
 impl Verdicts {
     /// Reports the verdicts that are new in `view`, also those on an incarnation that a later one
-    /// has already replaced. It omits only the deaths that were history when this process learnt
-    /// its first view, and of which it knows that they are over.
+    /// has already replaced. It omits only the deaths and suspensions in the first view of this
+    /// process, and only if a later incarnation is known.
     pub(crate) fn report_decided(
         &mut self,
         cx: &mut Context,
@@ -21,7 +21,6 @@ impl Verdicts {
         view: &View,
         before: Option<&View>,
     ) {
-        let first_epoch = *self.first_epoch.get_or_insert(view.epoch);
         let mut decided = Vec::new();
         for (id, gone) in view.tombstones.iter() {
             if view.is_new_since(gone.epoch, before) {
@@ -41,10 +40,8 @@ impl Verdicts {
             let key = id.key();
             self.estimates.reset_estimate(key);
             let latest = self.incarnation(membership, key).unwrap_or(incarnation).max(incarnation);
-            if matches!(verdict, Verdict::Dead { .. })
-                && epoch <= first_epoch
-                && latest > incarnation
-            {
+            let is_over = Some(epoch) <= self.first_epoch && latest > incarnation;
+            if is_over && !matches!(verdict, Verdict::Left { .. }) {
                 continue;
             }
             let last = LastReport { id: id.clone(), incarnation: latest, verdict: Some(verdict) };
@@ -133,7 +130,7 @@ impl Verdicts {
         mut previous: Self,
         members: &mut Membership,
     ) {
-        self.first_epoch = previous.first_epoch.or(self.first_epoch);
+        self.first_epoch = previous.first_epoch;
         if mutant!(ForgetsReportedVerdicts) {
             return;
         }

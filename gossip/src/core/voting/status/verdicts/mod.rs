@@ -19,7 +19,7 @@ use crate::core::membership::dirty_set::DirtySet;
 use crate::core::types::identity::{Incarnation, Key, NodeId};
 use crate::core::types::quorum_status::QuorumStatus;
 use crate::core::types::view::InTouch;
-use crate::core::types::view::{Cause, Tombstone, View};
+use crate::core::types::view::{Cause, Epoch, Tombstone, View};
 
 /// A voter is in touch if it was alive at most this long ago (E3). That is enough for the report to
 /// pass through several neighbours. With more, a node that has lost the voters would go on calling
@@ -30,14 +30,24 @@ const IN_TOUCH_INTERVALS: u32 = 20;
 pub(crate) struct Verdicts {
     estimates: Estimates,
     reported: Reported,
-    /// The epoch of the first view of this process.
-    first_epoch: Option<crate::core::types::view::Epoch>,
+    /// The epoch of the view that this process had stored, or else of the first that was announced
+    /// to it. It may have to replay earlier views to get there.
+    first_epoch: Option<Epoch>,
     pub(crate) contacts: Contacts,
     /// The voters that were in touch at the last update.
     pub(crate) in_touch: InTouch,
 }
 
 impl Verdicts {
+    pub(crate) fn new(stored: Option<Epoch>) -> Self {
+        Self { first_epoch: stored, ..Self::default() }
+    }
+
+    /// Notes the epoch that a neighbour has announced.
+    pub(crate) fn note_epoch(&mut self, epoch: Option<Epoch>) {
+        self.first_epoch = self.first_epoch.or(epoch);
+    }
+
     /// The verdict on a member, or on a former member.
     pub(crate) fn verdict(
         &self,
