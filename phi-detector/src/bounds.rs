@@ -44,6 +44,11 @@ impl Bounds {
         }
     }
 
+    #[cfg(feature = "alloc")]
+    pub(crate) fn max_ns(&self) -> Option<u64> {
+        self.max_ns.map(NonZeroU64::get)
+    }
+
     /// Moves a timeout between the shortest and the longest one, whatever the limit.
     #[cfg(feature = "alloc")]
     #[inline]

@@ -4,12 +4,16 @@ use futures_util::{SinkExt, StreamExt};
 use phi_detector::{Config, ConnectionSet};
 use std::time::Duration;
 use tokio::net::{TcpListener, TcpStream};
-use tokio::time::{sleep, timeout};
+use tokio::sync::Notify;
+use tokio::time::{MissedTickBehavior, interval, sleep, timeout};
+use tokio_tungstenite::accept_async_with_config;
 use tokio_tungstenite::tungstenite::Message;
+use tokio_tungstenite::tungstenite::protocol::WebSocketConfig;
+use tokio_util::io::InspectReader;
 
 type Error = Box<dyn std::error::Error + Send + Sync>;
 
-/// How often each client sends a ping.
+/// How often the server pings each client.
 const INTERVAL: Duration = Duration::from_secs(2);
 /// The fixed timeout that the server would use without a failure detector.
 const FIXED_TIMEOUT: Duration = Duration::from_secs(15);
@@ -43,23 +47,40 @@ async fn main() -> Result<(), Error> {
 }
 
 async fn serve(stream: TcpStream, clients: &ConnectionSet) -> Result<(), Error> {
-    let mut socket = timeout(FIXED_TIMEOUT, tokio_tungstenite::accept_async(stream)).await??;
+    // The library returns only whole messages, so a slow upload would look like silence.
+    let received = Notify::new();
+    let stream = InspectReader::new(stream, |_| received.notify_one());
+    // The default buffer takes 128 KiB for each connection.
+    let config = WebSocketConfig::default().read_buffer_size(4096);
+    let mut socket =
+        timeout(FIXED_TIMEOUT, accept_async_with_config(stream, Some(config))).await??;
+
     let mut client = clients.watch()?; // dropping it stops the watching
+    let mut pings = interval(INTERVAL);
+    pings.set_missed_tick_behavior(MissedTickBehavior::Delay);
     loop {
-        let message = tokio::select! {
+        let reply = tokio::select! {
             biased; // read a waiting message before giving up on the client
-            message = socket.next() => message,
+            message = socket.next() => match message.transpose()? {
+                Some(Message::Pong(_)) => {
+                    client.heartbeat();
+                    continue;
+                }
+                Some(request @ (Message::Text(_) | Message::Binary(_))) => {
+                    client.activity();
+                    request
+                }
+                Some(_) => continue,
+                None => return Ok(()),
+            },
+            _ = pings.tick() => Message::Ping(Default::default()),
+            () = received.notified() => {
+                client.activity();
+                continue;
+            }
             () = client.suspected() => return Err("it has stopped responding".into()),
         };
-        match message.transpose()? {
-            Some(Message::Ping(_)) => client.heartbeat(), // the library sends the pong
-            Some(request @ (Message::Text(_) | Message::Binary(_))) => {
-                client.activity();
-                // A write can block for ever if the client has crashed.
-                timeout(FIXED_TIMEOUT, socket.send(request)).await??;
-            }
-            Some(_) => client.activity(),
-            None => return Ok(()),
-        }
+        // A write can block for ever if the client has crashed.
+        timeout(FIXED_TIMEOUT, socket.send(reply)).await??;
     }
 }

@@ -7,6 +7,7 @@ use rustix::process::{Pid, Signal, kill_process};
 use std::io::{BufRead, BufReader};
 use std::process::{Child, ChildStdout, Command, Stdio};
 use std::time::Duration;
+use tokio::io::AsyncWriteExt;
 use tokio::net::TcpStream;
 use tokio::time::{self, Instant};
 use tokio_tungstenite::WebSocketStream;
@@ -57,12 +58,20 @@ impl Drop for Server {
 struct Client(WebSocketStream<TcpStream>);
 
 impl Client {
-    /// Sends a ping and a request, and expects the replies.
+    /// Sends a request, and expects the reply. The library answers the pings that it reads
+    /// meanwhile.
     async fn talk(&mut self) {
-        self.0.send(Message::Ping("p".into())).await.unwrap();
-        assert_eq!(self.0.next().await.unwrap().unwrap(), Message::Pong("p".into()));
         self.0.send(Message::text("hello")).await.unwrap();
-        assert_eq!(self.0.next().await.unwrap().unwrap(), Message::text("hello"));
+        assert_eq!(self.reply().await, Message::text("hello"));
+    }
+
+    async fn reply(&mut self) -> Message {
+        loop {
+            match self.0.next().await.unwrap().unwrap() {
+                Message::Ping(_) => self.0.flush().await.unwrap(),
+                reply => return reply,
+            }
+        }
     }
 }
 
@@ -83,9 +92,11 @@ async fn only_the_client_that_stays_silent_is_disconnected_and_it_can_reconnect(
             time::sleep(SECOND * 2).await;
         }
     };
+    let mut sink = tokio::io::sink();
     tokio::select! {
         () = others => panic!("the silent client is still connected"),
-        end = silent.0.next() => assert!(end.is_none_or(|result| result.is_err())),
+        // It reads the bytes of the pings, and answers none.
+        _ = tokio::io::copy(silent.0.get_mut(), &mut sink) => {}
     }
     assert!(last_message.elapsed() >= SECOND * 15, "a new set waits for `timeout_max`");
     assert!(server.line().ends_with("is disconnected: it has stopped responding"));
@@ -110,6 +121,37 @@ async fn a_pause_of_the_server_disconnects_no_client() {
     server.signal(Signal::CONT);
     time::sleep(SECOND).await;
     client.talk().await;
+}
+
+#[tokio::test]
+async fn one_message_may_take_longer_than_the_timeout() {
+    let server = Server::start();
+    let mut client = server.connect().await;
+    // The header of a binary frame of 18 bytes, with a mask of zeros.
+    client.0.get_mut().write_all(&[0x82, 0x80 + 18, 0, 0, 0, 0]).await.unwrap();
+    for _ in 0..18 {
+        time::sleep(SECOND).await;
+        client.0.get_mut().write_all(b"x").await.unwrap();
+    }
+    assert_eq!(client.reply().await, Message::binary(vec![b'x'; 18]));
+}
+
+/// The page sets no timer, so it does not matter how seldom a hidden tab would run one.
+#[test]
+fn a_browser_stays_connected_although_its_page_sends_nothing() {
+    let Some(browser) = browser::Browser::start() else { return };
+    let server = Server::start();
+    // A browser lets only local pages connect to a local server.
+    let page = tempfile::Builder::new().suffix(".html").tempfile().unwrap();
+    browser.open(&format!("file://{}", page.path().display()));
+    _ = browser.run(&format!(
+        "window.socket = new WebSocket('ws://{}'); socket.onmessage = it => window.reply = it.data",
+        server.address
+    ));
+    browser.wait_until("socket.readyState === WebSocket.OPEN");
+    std::thread::sleep(SECOND * 17);
+    _ = browser.run("socket.send('hello')");
+    browser.wait_until("window.reply === 'hello'");
 }
 
 #[test]

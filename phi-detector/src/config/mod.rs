@@ -74,11 +74,17 @@ pub(crate) const FIRST_INTERVALS_MAX: u32 = 170;
 /// The highest value of either bound on the timeout: ten of the longest intervals.
 const TIMEOUT_LIMIT: Duration = INTERVAL_MAX.saturating_mul(10);
 
+const fn recommended_timeout_min(interval: Duration) -> Option<Duration> {
+    interval.saturating_mul(5).checked_div(2)
+}
+
 impl Config {
     /// The usual settings for heartbeats that are sent every `interval`: 1 µs to 365 days.
     ///
     /// They tolerate one lost heartbeat, by a [`timeout_min`](Self::timeout_min) of 2.5 intervals.
-    /// And they learn a *limit* on the silence, so that a crash reaches any threshold in time:
+    /// If you set a shorter `timeout_max`, that falls to halfway between the interval and
+    /// `timeout_max`. They also learn a *limit* on the silence, so that a crash reaches any
+    /// threshold in time:
     ///
     /// - At the limit the level is at least 4, and it gains at least 2 with each further limit.
     /// - The limit starts at the greater of 5 s and ten intervals, and never falls below that.
@@ -105,8 +111,11 @@ impl Config {
     /// # Ok::<(), phi_detector::ConfigError>(())
     /// ```
     pub const fn recommended(interval: Duration) -> Self {
-        let timeout_min = interval.saturating_mul(5).checked_div(2);
-        Self { timeout_min, has_limit: true, ..Self::unbounded(interval) }
+        Self {
+            timeout_min: recommended_timeout_min(interval),
+            has_limit: true,
+            ..Self::unbounded(interval)
+        }
     }
 
     /// Settings **without any bound on the timeout**, for heartbeats that are sent every
@@ -263,7 +272,21 @@ impl Config {
 
     pub(crate) fn bounds(&self) -> Bounds {
         let limit = self.interval.filter(|_| self.has_limit).map_or(Limit::NONE, Limit::new);
-        Bounds::new(self.timeout_min, self.timeout_max, limit)
+        Bounds::new(self.shortest_timeout(), self.timeout_max, limit)
+    }
+
+    /// `timeout_min`, unless that is the recommended one and `timeout_max` is below it.
+    fn shortest_timeout(&self) -> Option<Duration> {
+        let (Some(interval), Some(max)) = (self.interval, self.timeout_max) else {
+            return self.timeout_min;
+        };
+        let is_recommended =
+            self.has_limit && self.timeout_min == recommended_timeout_min(interval);
+        if is_recommended && self.timeout_min > Some(max) {
+            Some(interval.saturating_add(max) / 2)
+        } else {
+            self.timeout_min
+        }
     }
 
     pub(crate) const fn memories(&self) -> Memories {
@@ -286,7 +309,7 @@ impl Config {
             let min = self.interval.unwrap_or(INTERVAL_MIN) + Duration::from_nanos(1);
             ConfigError::check_duration("timeout_max", timeout, min, TIMEOUT_LIMIT)?;
         }
-        if let Some(timeout) = self.timeout_min {
+        if let Some(timeout) = self.shortest_timeout() {
             let max = self.timeout_max.unwrap_or(TIMEOUT_LIMIT);
             ConfigError::check_duration("timeout_min", timeout, Duration::ZERO, max)?;
         }

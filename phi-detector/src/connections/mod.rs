@@ -1,19 +1,20 @@
-//! A [`PeerSet`] for a server on tokio that has a task for each connection.
+//! The failure detector for a server on tokio that has a task for each connection.
 //!
-//! `shared` has the set, its clock and its timer. This file has the two handles that users see.
+//! The connections share only the model. Each of them (`watched`) has its own state and timer.
 
 mod shared;
+mod watched;
 
-use crate::{Config, ConfigError, Heartbeat, PeerSet, TooManyPeers};
+pub use watched::WatchedConnection;
+
+use crate::peer_set::Model;
+use crate::{Config, ConfigError, TooManyPeers};
 use shared::Shared;
 use std::sync::Arc;
-use std::time::Duration;
-use tokio::runtime::Handle;
-use tokio::sync::Notify;
-use tokio::time::Instant;
 
 /// Watches the connections of a server on tokio, and tells the task of each connection when to
-/// close it. This is a [`PeerSet`] with a lock, a clock and a timer. Clones share the same set.
+/// close it. The connections share what they learn, like the peers of a
+/// [`PeerSet`](crate::PeerSet). Clones share the same set.
 ///
 /// ```
 /// use phi_detector::{Config, ConnectionSet};
@@ -52,12 +53,20 @@ use tokio::time::Instant;
 ///
 /// `docs/how-to/watch-connections.md` in the repository has a complete WebSocket server.
 ///
-/// # The timer
+/// # When in doubt, the set waits
 ///
-/// The first connection spawns one timer task for the whole set, which ends when the set and all
-/// its connections have been dropped. Both of tokio's runtimes work, and so does paused time. In a
-/// test, let time pass with `tokio::time::sleep`, because the set takes a jump by
-/// `tokio::time::advance` for a [pause of the server](PeerSet#pauses-of-the-server).
+/// Where nothing shows that a short timeout is safe, a connection gets [`Config::timeout_max`], or
+/// else its [limit](Config::recommended):
+///
+/// - before its first heartbeat, unless it has sent other messages for longer than that timeout;
+/// - in a silence during which most clients, and at least four, have missed a heartbeat together,
+///   as in a pause of the server or an outage of its network.
+///
+/// # Cost
+///
+/// Each connection has a timer of its own, and the set starts no task. Both of tokio's runtimes
+/// work, and so does paused time. A heartbeat takes a lock, for a time that does not depend on the
+/// number of connections. Other messages take it at most about twice an interval.
 #[derive(Debug, Clone)]
 pub struct ConnectionSet {
     shared: Arc<Shared>,
@@ -67,28 +76,31 @@ impl ConnectionSet {
     /// Creates an empty set that suspects a connection when its level reaches `threshold`.
     ///
     /// The set assumes that you close suspected connections, so [one crash in sixteen is reported
-    /// later](PeerSet::disconnects_suspects). Set [`Config::timeout_max`] to bound that time.
+    /// later](crate::PeerSet::disconnects_suspects). Set [`Config::timeout_max`] to bound that
+    /// time.
     ///
     /// # Errors
     ///
-    /// [`ConfigError`] in the same cases as [`PeerSet::new`].
+    /// [`ConfigError`] in the same cases as [`PeerSet::new`](crate::PeerSet::new).
     pub fn new(config: Config, threshold: f64) -> Result<Self, ConfigError> {
-        let peers = PeerSet::new(config, threshold)?;
-        Ok(Self { shared: Arc::new(Shared::new(peers.disconnects_suspects(true))) })
+        let mut model = Model::new(&config, threshold)?;
+        model.declare_disconnection(true);
+        model.be_always_patient();
+        Ok(Self { shared: Arc::new(Shared::new(model)) })
     }
 
     /// Tells the set whether you close suspected connections. The default is `true`. See
-    /// [`PeerSet::disconnects_suspects`].
+    /// [`PeerSet::disconnects_suspects`](crate::PeerSet::disconnects_suspects).
     #[must_use]
     pub fn disconnects_suspects(self, disconnects: bool) -> Self {
-        self.shared.configure(|peers| peers.disconnects_suspects(disconnects));
+        self.shared.lock().model.declare_disconnection(disconnects);
         self
     }
 
     /// Sets how many connections the set may watch at a time. The default is 1,000,000.
     #[must_use]
     pub fn connections_max(self, connections: usize) -> Self {
-        self.shared.configure(|peers| peers.peers_max(connections));
+        self.shared.lock().set_connections_max(connections);
         self
     }
 
@@ -98,127 +110,16 @@ impl ConnectionSet {
     ///
     /// [`TooManyPeers`] if the set is [full](Self::connections_max).
     pub fn watch(&self) -> Result<WatchedConnection, TooManyPeers> {
-        let (id, wake) = self.shared.add()?;
-        if Handle::try_current().is_ok() {
-            self.shared.start_timer();
-        }
-        Ok(WatchedConnection {
-            shared: Arc::clone(&self.shared),
-            id,
-            wake,
-            last_listened: None,
-            grace_end: None,
-        })
+        WatchedConnection::new(Arc::clone(&self.shared))
     }
 
     /// The number of connections that are watched.
     pub fn len(&self) -> usize {
-        self.shared.with_peers(|peers, _| peers.len())
+        self.shared.lock().connections()
     }
 
     /// Whether no connection is watched.
     pub fn is_empty(&self) -> bool {
         self.len() == 0
-    }
-}
-
-/// One connection of a [`ConnectionSet`]. Dropping it stops the watching.
-#[derive(Debug)]
-pub struct WatchedConnection {
-    shared: Arc<Shared>,
-    id: u64,
-    wake: Arc<Notify>,
-    /// When the task last waited for a suspicion, and so presumably for a message too.
-    last_listened: Option<Instant>,
-    /// Until when the task may look for messages that arrived while it was not waiting.
-    grace_end: Option<Instant>,
-}
-
-impl WatchedConnection {
-    /// Records that a heartbeat, such as a WebSocket ping, has just arrived.
-    pub fn heartbeat(&mut self) {
-        self.record(|peers, id, now| {
-            // Only a new peer can be refused, and this one is in the set until it is dropped.
-            let _ = peers.heartbeat(id, Heartbeat::unnumbered(), now);
-        });
-    }
-
-    /// Records that another message has just arrived. This postpones the deadline, but the set
-    /// [learns nothing from it](PeerSet::activity).
-    pub fn activity(&mut self) {
-        self.record(|peers, id, now| {
-            peers.activity(id, now);
-        });
-    }
-
-    fn record(&mut self, message: impl FnOnce(&mut PeerSet<u64>, &u64, Duration)) {
-        self.grace_end = None;
-        // If the task was busy, the message may have waited, and that is not the client's lateness.
-        let was_busy = self.last_listened.is_some_and(|at| at.elapsed() > self.shared.tick());
-        self.last_listened = self.last_listened.map(|_| Instant::now());
-        self.shared.with_peers(|peers, now| {
-            if was_busy {
-                peers.disregard_gap(&self.id);
-            }
-            message(peers, &self.id, now);
-        });
-    }
-
-    /// Waits until the client is suspected.
-    ///
-    /// Use this in a `biased` `select!`, after the branch that reads from the connection. A client
-    /// whose message is waiting is then never disconnected, even after a handler that took longer
-    /// than the timeout: if the deadline has passed while the task was busy, this method waits
-    /// another quarter of an interval.
-    ///
-    /// If you keep the connection, its next message ends the suspicion. Until then this method
-    /// returns at once, so disable its branch, as in `() = client.suspected(), if !is_away`.
-    ///
-    /// # Cancel safety
-    ///
-    /// This method is safe to cancel. No suspicion is lost, and the timeout does not start again.
-    ///
-    /// # Panics
-    ///
-    /// Like `tokio::time::sleep`, outside a tokio runtime that has its timers enabled.
-    pub async fn suspected(&mut self) {
-        let _listening = Listening(&mut self.last_listened);
-        let mut has_waited = false;
-        while !self.shared.is_suspected(self.id) {
-            self.shared.start_timer();
-            self.wake.notified().await;
-            has_waited = true;
-            // A runtime that shuts down drops each new timer at once, which wakes this task again.
-            tokio::task::yield_now().await;
-        }
-        if !has_waited {
-            let end = *self.grace_end.get_or_insert_with(|| Instant::now() + self.shared.tick());
-            tokio::time::sleep_until(end).await;
-        }
-        // A socket with data can seem empty until the runtime has looked for I/O events, or while
-        // the task's budget is used up.
-        tokio::task::yield_now().await;
-        tokio::task::coop::consume_budget().await;
-    }
-
-    /// The client's present [suspicion level](PeerSet::phi).
-    #[doc(alias = "level")]
-    pub fn phi(&self) -> f64 {
-        self.shared.with_peers(|peers, now| peers.phi(&self.id, now).unwrap_or(0.0))
-    }
-}
-
-impl Drop for WatchedConnection {
-    fn drop(&mut self) {
-        self.shared.remove(self.id);
-    }
-}
-
-/// Notes the time at which a wait ends or is cancelled.
-struct Listening<'a>(&'a mut Option<Instant>);
-
-impl Drop for Listening<'_> {
-    fn drop(&mut self) {
-        *self.0 = Some(Instant::now());
     }
 }

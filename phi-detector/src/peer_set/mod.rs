@@ -2,10 +2,12 @@
 //!
 //! A [`Monitor`] keeps the peers (`peer`) and their deadlines, on a clock that stops while the
 //! server is paused (`pauses`). The `model` learns from their heartbeats and chooses their
-//! timeouts, but leaves out silences that the server's own network has caused (`outages`). Suspects
-//! wait for their recovery or removal in `suspects`, where `restart` looks for signs of a restart.
-//! This module reads no clock and does no I/O.
+//! timeouts, but leaves out silences that most peers have in common (`outages`), and allows for a
+//! server that closes the connections of its suspects (`disconnection`). Suspects wait for their
+//! recovery or removal in `suspects`, where `restart` looks for signs of a restart. This module
+//! reads no clock and does no I/O.
 
+mod disconnection;
 mod messages;
 mod model;
 mod outages;
@@ -15,19 +17,19 @@ mod restart;
 mod suspects;
 
 pub use messages::{Heartbeat, PeerEvent, Received, TooManyPeers};
+pub(crate) use model::Model;
+pub(crate) use peer::Peer;
 
-use crate::time::to_ns;
-use crate::{AccrualDetector, Arrival, Config, ConfigError, Heard, Monitor, Status, Suspicion};
+use crate::time::{from_ns, to_ns};
+use crate::{Arrival, Config, ConfigError, Heard, Monitor, Status, Suspicion};
 use alloc::borrow::ToOwned;
 use core::borrow::Borrow;
 use core::time::Duration;
-use model::Model;
 use pauses::Pauses;
-use peer::Peer;
 use suspects::Suspects;
 
 const REMOVE_AFTER: Duration = Duration::from_secs(600);
-const PEERS_MAX: usize = 1_000_000;
+pub(crate) const PEERS_MAX: usize = 1_000_000;
 
 /// Detects failures among many peers that send heartbeats at the same interval, such as the clients
 /// of a server.
@@ -73,9 +75,10 @@ const PEERS_MAX: usize = 1_000_000;
 /// Peers with different heartbeat intervals need different sets. A peer that sends far too often
 /// does no harm, because the set learns from at most two of its heartbeats per interval.
 ///
-/// If four or more peers are sending and nearly all of them fall silent for two intervals, the set
-/// takes that for an outage of the server's own network. It suspects the peers as usual, but learns
-/// nothing from these silences, so the timeouts are as short afterwards as they were before.
+/// If more than three quarters of the peers, and at least four, miss a heartbeat together, the set
+/// takes that for an *outage* of the server's own network. It learns nothing from these silences,
+/// so the timeouts are as short afterwards as they were before. It suspects the peers as usual,
+/// unless you [disconnect suspects](Self::disconnects_suspects).
 ///
 /// # Settings
 ///
@@ -104,7 +107,7 @@ const PEERS_MAX: usize = 1_000_000;
 /// # Cost
 ///
 /// A heartbeat of a known peer takes one look-up in a `BTreeMap`, and never allocates. A set takes
-/// 17 kB. A peer takes about 220 bytes and two copies of its key, and more while it is suspected.
+/// 17 kB. A peer takes about 230 bytes and two copies of its key, and more while it is suspected.
 ///
 /// [`PhiDetector`]: crate::PhiDetector
 #[derive(Debug, Clone)]
@@ -127,19 +130,20 @@ impl<K: Ord + Clone> PeerSet<K> {
     /// [`ConfigError`] if `config` has no interval, if one of its fields is out of range, or if
     /// `threshold` is not between 0.01 and 1,000,000.
     pub fn new(config: Config, threshold: f64) -> Result<Self, ConfigError> {
-        let interval = config.interval.ok_or(ConfigError::NoInterval)?;
-        config.check()?;
+        let model = Model::new(&config, threshold)?;
         Ok(Self {
             monitor: Monitor::new(threshold)?,
-            model: Model::new(&config, interval, threshold),
-            pauses: Pauses::new(interval),
+            pauses: Pauses::new(from_ns(model.interval_ns())),
+            model,
             suspects: Suspects::new(),
             remove_after: REMOVE_AFTER,
             peers_max: PEERS_MAX,
         })
     }
 
-    /// Tells the set whether you close the connection of a suspected peer. The default is `false`.
+    /// Tells the set whether you close the connection of a suspected peer. By default, the set
+    /// assumes that you do once you [`remove`](Self::remove) a peer soon after its deadline, and
+    /// stops assuming it if suspects recover instead.
     ///
     /// A server that disconnects its suspects never sees their silences end, so the set would never
     /// learn that its timeout is too short. With this option, one silence in sixteen, chosen
@@ -148,13 +152,18 @@ impl<K: Ord + Clone> PeerSet<K> {
     /// [`timeout_max`](Config::timeout_max). If it ends after the usual timeout, it counts sixteen
     /// times.
     ///
+    /// Such a set also waits for `timeout_max`, or else for the limit, whenever it has no evidence
+    /// that a shorter timeout is safe: before the first heartbeat of a [registered](Self::register)
+    /// peer, and in every silence during which most peers, and at least four, miss a heartbeat
+    /// together.
+    ///
     /// The price is that **one crash in sixteen is reported later**. Until then, the peer's
     /// [level](Self::phi) stays just below the threshold. On links with outages, expect about three
     /// times as many false suspicions as the threshold aims at, because a peer that reconnects
     /// starts as a new one.
     #[must_use]
     pub const fn disconnects_suspects(mut self, disconnects: bool) -> Self {
-        self.model.set_censored(disconnects);
+        self.model.declare_disconnection(disconnects);
         self
     }
 
@@ -223,9 +232,9 @@ impl<K: Ord + Clone> PeerSet<K> {
     /// if the peer is not in the set.
     ///
     /// The peer's timeout starts again, and a suspected peer recovers. The set learns only from the
-    /// gaps between heartbeats, so busy peers do not distort what it learns about idle ones. Once a
-    /// peer has been busy for 1.25 intervals without a heartbeat, the set ignores all gaps in which
-    /// that peer is busy.
+    /// gaps between heartbeats, so busy peers do not distort what it learns about idle ones. If a
+    /// peer leaves out or postpones heartbeats while it is busy, as in MQTT, only its silences
+    /// count.
     pub fn activity<Q>(&mut self, peer: &Q, now: Duration) -> bool
     where
         K: Borrow<Q>,
@@ -235,26 +244,15 @@ impl<K: Ord + Clone> PeerSet<K> {
         let mut ticket = None;
         let heard = self.monitor.arrive(peer, |known| {
             ticket = known.ticket();
-            known.record_activity(now_ns);
+            if known.record_activity(now_ns, self.model.interval_ns()) {
+                known.renew(&mut self.model);
+            }
             Arrival::Fresh
         });
         if let (Some(Heard::TrustedAgain { .. }), Some(ticket)) = (heard, ticket) {
             self.suspects.recover(ticket);
         }
         heard.is_some()
-    }
-
-    /// Keeps the set from learning the gap before the next heartbeat of `peer`, because the caller
-    /// was not reading from that peer.
-    #[cfg(feature = "tokio")]
-    pub(crate) fn disregard_gap(&mut self, peer: &K) {
-        self.monitor.adjust(peer, Peer::disregard_gap);
-    }
-
-    /// The longest time for which [`next_poll`](Self::next_poll) lets the caller wait.
-    #[cfg(feature = "tokio")]
-    pub(crate) const fn tick(&self) -> Duration {
-        self.pauses.tick()
     }
 
     /// Adds `peer` before its first heartbeat, for example when it connects. Its silence is
@@ -285,7 +283,7 @@ impl<K: Ord + Clone> PeerSet<K> {
         K: Borrow<Q>,
         Q: Ord + ?Sized,
     {
-        let Some(removed) = self.monitor.unwatch(peer) else {
+        let Some(removed) = self.unwatch(peer) else {
             return false;
         };
         if let Some(ticket) = removed.ticket() {
@@ -306,10 +304,10 @@ impl<K: Ord + Clone> PeerSet<K> {
         }
         if self.next_removal().is_some_and(|due| due <= now) {
             let peer = self.suspects.pop_oldest()?;
-            self.monitor.unwatch(&peer);
+            self.unwatch::<K>(&peer);
             return Some(PeerEvent::Removed { peer });
         }
-        let Suspicion { peer, since } = self.monitor.poll(self.pauses.running(now))?;
+        let Suspicion { peer, since } = self.next_suspicion(self.pauses.running(now))?;
         let since = self.pauses.real(since);
         let ticket = self.suspects.add(peer.clone(), since, self.pauses.latest());
         self.monitor.adjust(&peer, |suspect| suspect.set_ticket(ticket));
@@ -331,14 +329,15 @@ impl<K: Ord + Clone> PeerSet<K> {
     }
 
     /// When the level of `peer` reaches the threshold unless a heartbeat arrives first, or `None`
-    /// if the peer is not in the set.
+    /// if the peer is not in the set. An outage can [postpone](Self::disconnects_suspects) it.
     pub fn deadline<Q>(&self, peer: &Q) -> Option<Duration>
     where
         K: Borrow<Q>,
         Q: Ord + ?Sized,
     {
         let peer = self.monitor.detector(peer)?;
-        Some(self.pauses.real(peer.deadline(self.monitor.threshold())))
+        let deadline_ns = peer.heard_ns().checked_add(peer.timeout_ns(&self.model));
+        Some(self.pauses.real(deadline_ns.map_or(Duration::MAX, from_ns)))
     }
 
     /// The suspicion level of `peer` at `now`, or `None` if the peer is not in the set.
@@ -387,14 +386,55 @@ impl<K: Ord + Clone> PeerSet<K> {
         self.pauses.total()
     }
 
-    /// Records a call at `now`, and returns the running time in nanoseconds.
+    /// When the set last saw an outage, in which most peers had missed a heartbeat together.
+    pub fn last_outage(&self) -> Option<Duration> {
+        let seen_ns = self.model.outages().seen_ns();
+        (seen_ns > 0).then(|| self.pauses.real(from_ns(seen_ns)))
+    }
+
+    /// The next peer whose deadline has passed, and whose silence no outage excuses.
+    fn next_suspicion(&mut self, running: Duration) -> Option<Suspicion<K>> {
+        loop {
+            let suspicion = self.monitor.poll(running)?;
+            let heard = self.monitor.arrive(&suspicion.peer, |peer| {
+                if peer.extend_timeout(&self.model) {
+                    return Arrival::Fresh;
+                }
+                peer.give_up(&mut self.model);
+                Arrival::Stale
+            });
+            if heard == Some(Heard::Stale) {
+                return Some(suspicion);
+            }
+        }
+    }
+
+    fn unwatch<Q>(&mut self, peer: &Q) -> Option<Peer>
+    where
+        K: Borrow<Q>,
+        Q: Ord + ?Sized,
+    {
+        let mut removed = self.monitor.unwatch(peer)?;
+        let now_ns = to_ns(self.pauses.running(self.pauses.latest()));
+        if let Some(overdue_ns) = now_ns.checked_sub(removed.deadline_ns()) {
+            self.model.record_suspect(overdue_ns <= removed.longest_timeout_ns(&self.model));
+        }
+        removed.give_up(&mut self.model);
+        Some(removed)
+    }
+
+    /// Records a call at `now`, and returns the running time in nanoseconds. A message with an
+    /// older time than an earlier call has waited in a queue, and counts as arriving with that
+    /// call.
     #[inline]
     fn record_call(&mut self, now: Duration) -> u64 {
         let ends_rare_pause = self.pauses.record_call(now);
         if ends_rare_pause {
             self.model.record_disturbance();
         }
-        to_ns(self.pauses.running(now))
+        let now_ns = to_ns(self.pauses.running(self.pauses.latest()));
+        self.model.advance(now_ns);
+        now_ns
     }
 
     /// The monitor's `status` of `peer`, with the time that was reported in place of a running

@@ -1,13 +1,14 @@
 //! What a set learns from its peers' heartbeats, and the timeouts that it derives from that.
 
+use super::disconnection::Disconnection;
 use super::outages::Outages;
-use crate::Config;
 use crate::bounds::Bounds;
 use crate::calibrated::classes::{Class, Classes};
 use crate::calibrated::curve::CoarseCurve;
 use crate::calibrated::lateness::Scale;
 use crate::limit::Limit;
-use core::time::Duration;
+use crate::monitor::check_threshold;
+use crate::{Config, ConfigError};
 
 /// A class has many peers, so it remembers so many times the slow memory of one detector.
 const MEMORY_FACTOR: u32 = 10;
@@ -32,6 +33,7 @@ pub(super) struct History {
 /// The timeout and the levels for a peer's silences until its next heartbeat. They are a copy, so
 /// they do not change when the tables do.
 #[derive(Debug, Clone, Copy)]
+#[repr(C)]
 pub(super) struct Timeout {
     ns: u64,
     /// What `ns` would be if this were not a sample.
@@ -55,7 +57,7 @@ pub(super) struct Gap {
 }
 
 #[derive(Debug, Clone)]
-pub(super) struct Model {
+pub(crate) struct Model {
     scale: Scale,
     bounds: Bounds,
     threshold: f64,
@@ -65,18 +67,22 @@ pub(super) struct Model {
     outages: Outages,
     /// How many pauses and outages the server has had, modulo 2^16.
     disturbances: u16,
-    /// Whether a silence beyond its timeout is cut off, so that its end is never seen.
-    is_censored: bool,
+    /// If suspects are disconnected, the end of a silence beyond its timeout is never seen.
+    disconnection: Disconnection,
+    /// Whether a doubtful silence gets the longest timeout even if suspects are not disconnected.
+    is_always_patient: bool,
     random: u64,
 }
 
 impl Model {
-    /// The caller has checked `config`, whose interval is `interval`.
-    pub(super) fn new(config: &Config, interval: Duration, threshold: f64) -> Self {
+    pub(crate) fn new(config: &Config, threshold: f64) -> Result<Self, ConfigError> {
+        let interval = config.interval.ok_or(ConfigError::NoInterval)?;
+        config.check()?;
+        check_threshold(threshold)?;
         let scale = Scale::new(interval);
         let cold_bin = scale.bin_beyond(config.grace(interval));
         let memory = config.memories().slow * MEMORY_FACTOR;
-        Self {
+        Ok(Self {
             scale,
             bounds: config.bounds(),
             threshold,
@@ -84,17 +90,34 @@ impl Model {
             classes: Classes::new(scale, cold_bin, memory, threshold),
             outages: Outages::new(scale.interval_ns()),
             disturbances: 0,
-            is_censored: false,
+            disconnection: Disconnection::default(),
+            is_always_patient: false,
             random: 0,
-        }
+        })
     }
 
-    pub(super) const fn set_censored(&mut self, is_censored: bool) {
-        self.is_censored = is_censored;
+    pub(crate) const fn declare_disconnection(&mut self, disconnects: bool) {
+        self.disconnection.declare(disconnects);
+    }
+
+    /// Records what became of a suspect.
+    pub(super) fn record_suspect(&mut self, was_removed_at_once: bool) {
+        self.disconnection.record(was_removed_at_once);
+    }
+
+    #[cfg(feature = "tokio")]
+    pub(crate) const fn be_always_patient(&mut self) {
+        self.is_always_patient = true;
+    }
+
+    /// Whether a silence gets the longest timeout if nothing shows that a shorter one is safe.
+    #[inline]
+    pub(super) fn is_patient(&self) -> bool {
+        self.is_always_patient || self.disconnection.is_usual()
     }
 
     #[inline]
-    pub(super) fn interval_ns(&self) -> u64 {
+    pub(crate) fn interval_ns(&self) -> u64 {
         self.scale.interval_ns()
     }
 
@@ -109,17 +132,22 @@ impl Model {
         self.disturbances = self.disturbances.wrapping_add(1);
     }
 
-    /// Records that a heartbeat has ended a gap of `gap_ns`, which may reveal an outage.
+    /// Moves on to `now_ns`. Call this before anything else that happens at that time.
     #[inline]
-    pub(super) fn record_arrival(&mut self, gap_ns: u64, now_ns: u64) {
-        // Without heartbeats that come early, the count shows how many peers are sending.
-        if gap_ns < self.interval_ns() / 2 {
-            return;
-        }
-        let ends_outage = self.outages.record_heartbeat(now_ns);
-        if ends_outage {
+    pub(crate) fn advance(&mut self, now_ns: u64) {
+        if self.outages.advance(now_ns, self.is_patient()) {
             self.record_disturbance();
         }
+    }
+
+    #[inline]
+    pub(super) const fn outages(&self) -> &Outages {
+        &self.outages
+    }
+
+    #[inline]
+    pub(super) const fn outages_mut(&mut self) -> &mut Outages {
+        &mut self.outages
     }
 
     /// Learns from a gap of a peer that had this `history` and this `timeout` during it.
@@ -148,7 +176,7 @@ impl Model {
     /// For how many gaps this one stands.
     #[inline]
     fn weight(&self, timeout: &Timeout, gap: Gap) -> f32 {
-        if !self.is_censored || (gap.silence_ns as f32) < timeout.usual_ns {
+        if !self.disconnection.is_usual() || (gap.silence_ns as f32) < timeout.usual_ns {
             1.0
         } else if timeout.is_sample {
             f32::from(SAMPLE_EVERY)
@@ -168,13 +196,22 @@ impl Model {
             usual_ns = usual_ns.min(limit.silence_at(self.threshold) as u64);
         }
         let usual_ns = self.bounds.within_ns(usual_ns);
-        let is_sample = self.is_censored && self.draw_sample();
-        let ns = match (is_sample, limit.is_none()) {
-            (false, _) => usual_ns,
-            (true, false) => self.bounds.within_ns(limit.now_ns()),
-            (true, true) => self.bounds.within_ns(self.interval_ns() * SAMPLE_INTERVALS),
-        };
-        Timeout { ns: ns.max(usual_ns), usual_ns: usual_ns as f32, is_sample, curve }
+        let is_sample = self.disconnection.is_usual() && self.draw_sample();
+        let ns = if is_sample { self.limit_ns(history).max(usual_ns) } else { usual_ns };
+        Timeout { ns, usual_ns: usual_ns as f32, is_sample, curve }
+    }
+
+    /// Lengthens a timeout to the longest that the settings allow, or else to the peer's limit.
+    pub(super) fn longest(&self, history: &History, timeout: Timeout) -> Timeout {
+        let ns = self.bounds.max_ns().unwrap_or_else(|| self.limit_ns(history));
+        Timeout { ns: ns.max(timeout.ns), ..timeout }
+    }
+
+    fn limit_ns(&self, history: &History) -> u64 {
+        let limit = self.bounds.limit.at(history.limit_ns);
+        let ns =
+            if limit.is_none() { self.interval_ns() * SAMPLE_INTERVALS } else { limit.now_ns() };
+        self.bounds.within_ns(ns)
     }
 
     /// The suspicion level after a silence of `silence_ns`.

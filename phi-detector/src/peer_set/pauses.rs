@@ -118,11 +118,6 @@ impl Pauses {
         self.latest.saturating_add(self.tick)
     }
 
-    #[cfg(feature = "tokio")]
-    pub(super) const fn tick(&self) -> Duration {
-        self.tick
-    }
-
     /// The latest time that any call has passed. Unlike the caller's times, it never decreases.
     pub(super) const fn latest(&self) -> Duration {
         self.latest

@@ -46,17 +46,23 @@ async fn serve(
     }
 }
 
-/// Connects 300 clients that ping for 100 s and then crash. Each also sends a request that takes
-/// `work` every 30 s. Returns the sorted times in which the crashes are detected.
+/// Connects 300 clients that ping for 100 s and then crash, ten in each second. Each also sends a
+/// request that takes `work` every 30 s. Returns the sorted times in which the crashes are
+/// detected.
 async fn crashes(clients: &ConnectionSet, work: Duration) -> Vec<Duration> {
     let (mut servers, mut sockets) = (JoinSet::new(), Vec::new());
-    for _ in 0..300 {
+    for _ in 0..400 {
         let (sender, receiver) = mpsc::unbounded_channel();
         servers.spawn(serve(clients.watch().unwrap(), receiver));
         sockets.push(sender);
     }
-    for second in 0..100 {
-        for (client, socket) in sockets.iter().enumerate() {
+    for second in 0..140 {
+        // Clients that crashed together would look like an outage, so some never crash.
+        for (client, socket) in sockets
+            .iter()
+            .enumerate()
+            .filter(|(client, _)| *client >= 300 || second < 100 + client / 10)
+        {
             assert!(socket.send(Message::Ping).is_ok(), "{client} was disconnected at {second} s");
             if second < 80 && (second + client) % 30 == 0 {
                 socket.send(Message::Request(work)).unwrap();
@@ -64,6 +70,7 @@ async fn crashes(clients: &ConnectionSet, work: Duration) -> Vec<Duration> {
         }
         time::sleep(SECOND).await;
     }
+    drop(sockets);
     let mut times: Vec<_> = servers.join_all().await.into_iter().flatten().collect();
     times.sort();
     times
@@ -106,6 +113,83 @@ async fn a_pause_of_the_server_is_not_counted() {
     assert!(resumed.elapsed() >= SECOND * 7, "{:?}", resumed.elapsed());
 }
 
+#[tokio::test(start_paused = true)]
+async fn a_branch_that_is_always_ready_does_not_hide_a_dead_client() {
+    let (mut client, start) = (set().watch().unwrap(), Instant::now());
+    while start.elapsed() < TIMEOUT_MAX + SECOND {
+        tokio::select! {
+            biased;
+            () = client.suspected() => return,
+            () = std::future::ready(()) => time::sleep(SECOND / 8).await,
+        }
+    }
+    panic!("it was not reported");
+}
+
+#[tokio::test(start_paused = true)]
+async fn a_wait_that_begins_without_budget_still_ends() {
+    let mut client = set().watch().unwrap();
+    while tokio::task::coop::has_budget_remaining() {
+        tokio::task::coop::consume_budget().await;
+    }
+    let start = Instant::now();
+    time::timeout(SECOND * 100, client.suspected()).await.unwrap();
+    assert_eq!(start.elapsed(), TIMEOUT_MAX);
+}
+
+/// Keeps 300 more clients connected, so that the set learns a timeout of 2.5 s within a minute.
+fn add_steady_clients(clients: &ConnectionSet) {
+    for number in 0..300 {
+        let mut client = clients.watch().unwrap();
+        tokio::spawn(async move {
+            time::sleep(SECOND * number / 300).await;
+            loop {
+                client.heartbeat();
+                time::sleep(SECOND).await;
+            }
+        });
+    }
+}
+
+#[tokio::test(start_paused = true)]
+async fn a_login_gets_the_longest_timeout_and_a_client_that_is_only_busy_a_learnt_one() {
+    let clients = set().disconnects_suspects(false);
+    let mut busy = clients.watch().unwrap();
+    add_steady_clients(&clients);
+    for _ in 0..120 {
+        busy.activity();
+        time::sleep(SECOND / 2).await;
+    }
+    assert_eq!(busy.timeout(), SECOND * 5 / 2);
+    let mut new = clients.watch().unwrap();
+    new.activity();
+    assert_eq!(new.timeout(), TIMEOUT_MAX);
+    new.heartbeat();
+    assert_eq!(new.timeout(), SECOND * 5 / 2);
+}
+
+#[tokio::test(start_paused = true)]
+async fn a_client_that_was_away_gets_a_longer_timeout() {
+    let clients = set().disconnects_suspects(false);
+    add_steady_clients(&clients);
+    time::sleep(SECOND * 60).await;
+    let (mut client, mut aways) = (clients.watch().unwrap(), 0);
+    for _ in 0..20 {
+        client.heartbeat();
+        let mut next = std::pin::pin!(time::sleep(SECOND * 4));
+        tokio::select! {
+            biased;
+            () = &mut next => {}
+            () = client.suspected() => {
+                aways += 1;
+                next.await;
+            }
+        }
+    }
+    // The first stall changes its class, and the second shows what to expect of that class.
+    assert_eq!(aways, 2);
+}
+
 #[test]
 fn a_full_set_refuses_a_connection_until_one_is_dropped() {
     let clients = set().connections_max(1);
@@ -128,10 +212,9 @@ fn a_runtime_without_timers_panics_in_the_caller() {
 }
 
 #[test]
-fn a_set_outlives_the_runtime_of_its_timer() {
+fn a_set_does_not_depend_on_an_idle_runtime() {
     let clients = quick_set();
-    for _ in 0..2 {
-        let runtime = Builder::new_current_thread().enable_time().build().unwrap();
+    for runtime in &[(); 2].map(|()| Builder::new_current_thread().enable_time().build().unwrap()) {
         runtime.block_on(clients.watch().unwrap().suspected());
     }
     assert!(clients.is_empty());

@@ -2,6 +2,7 @@
 #![allow(clippy::unwrap_used, reason = "helpers of tests are tests")]
 
 mod accrual;
+mod beside_a_fixed_timeout;
 mod bounds;
 mod classic;
 mod connections;

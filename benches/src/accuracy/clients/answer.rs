@@ -64,7 +64,7 @@ pub struct Answer {
     pub best_fixed: Score,
     /// How many silences after the warm-up are longer than every timeout.
     pub reconnections: usize,
-    /// How many others include a time in which no client was heard.
+    /// How many others were set aside, because most clients were silent together.
     pub outages: usize,
     /// The length at which the log seems to be cut off.
     pub cut_off: Option<Duration>,
@@ -103,7 +103,11 @@ impl Answer {
         );
         let mut server = Server::new(&arrivals, warm_up);
         drop(arrivals);
-        server.set_aside(interval, settings.timeout_max);
+        server.set_reconnections_aside(settings.timeout_max);
+        // If the server disconnects its suspects, even its own outage costs them their connections.
+        if !disconnects {
+            server.set_outages_aside(interval)?;
+        }
 
         let judged = server.judged().len() as f64;
         let allowed = question.budget.map(|budget| match budget {

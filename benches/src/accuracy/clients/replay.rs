@@ -1,13 +1,11 @@
 //! The heartbeats of all clients in order of time, and what a detector makes of them.
 
+use std::cmp::Reverse;
+use std::collections::BinaryHeap;
 use std::time::Duration;
 
 use phi_detector::{Config, Heartbeat, PeerSet};
 use recordings::ClientArrival;
-
-/// If so many clients are all silent for this many intervals, the cause is on the server's side.
-const OUTAGE_CLIENTS_MIN: usize = 10;
-const OUTAGE_INTERVALS: u32 = 2;
 
 /// How the silence after a heartbeat ends. Only the first kind can be a false suspicion.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -16,7 +14,7 @@ pub enum End {
     Heartbeat,
     /// The same, but so late that the client may have reconnected.
     Reconnection,
-    /// The same, but no client was heard for part of the silence.
+    /// The same, but it is late, and most clients have missed a heartbeat meanwhile.
     Outage,
     /// It does not end, because this was the client's last heartbeat.
     Never,
@@ -39,6 +37,10 @@ impl Beat {
     /// When it arrived.
     pub const fn at(&self) -> Duration {
         Duration::from_nanos(self.at_ns)
+    }
+
+    const fn has_left(&self) -> bool {
+        matches!(self.end, End::Reconnection | End::Never)
     }
 
     /// Whether a detector with this timeout suspects the client before its next heartbeat.
@@ -83,31 +85,40 @@ impl Server {
         Self { beats, clients: next_ns.iter().flatten().count(), first_judged }
     }
 
-    /// Marks the silences that are longer than `timeout_max` as reconnections, and those during
-    /// which no client was heard as outages.
-    pub fn set_aside(&mut self, interval: Duration, timeout_max: Duration) {
-        let quiet = |pair: &[Beat]| pair[1].at() - pair[0].at() > interval * OUTAGE_INTERVALS;
-        let quiet_from =
-            Vec::from_iter(self.beats.windows(2).filter(|it| quiet(it)).map(|it| it[0].at_ns));
-        // The first quiet time within a silence, by its place in `quiet_from`.
-        let quiet_in = |beat: &Beat| {
-            let place = quiet_from.partition_point(|from_ns| *from_ns < beat.at_ns);
-            let is_within = *quiet_from.get(place)? < beat.at_ns + beat.silence_ns;
-            (is_within && beat.end == End::Heartbeat).then_some(place)
-        };
-        let mut waiting = vec![0; quiet_from.len()];
-        for beat in &mut self.beats {
-            if Duration::from_nanos(beat.silence_ns) > timeout_max {
-                beat.end = End::Reconnection;
-            } else if let Some(place) = quiet_in(beat) {
-                waiting[place] += 1;
+    /// Marks the silences that are longer than `timeout_max` as reconnections.
+    pub fn set_reconnections_aside(&mut self, timeout_max: Duration) {
+        let is_longer = |beat: &&mut Beat| Duration::from_nanos(beat.silence_ns) > timeout_max;
+        self.beats.iter_mut().filter(is_longer).for_each(|beat| beat.end = End::Reconnection);
+    }
+
+    /// Marks the late heartbeats that a set puts down to an outage of the server.
+    ///
+    /// # Errors
+    ///
+    /// The set refuses the interval.
+    pub fn set_outages_aside(&mut self, interval: Duration) -> anyhow::Result<()> {
+        let mut peers =
+            PeerSet::new(Config::recommended(interval), 4.0)?.disconnects_suspects(false);
+        let mut previous =
+            vec![None; self.beats.iter().map(|it| it.client as usize + 1).max().unwrap_or(0)];
+        for place in 0..self.beats.len() {
+            let beat = self.beats[place];
+            peers.heartbeat(&beat.client, Heartbeat::unnumbered(), beat.at())?;
+            if let Some(before) = previous[beat.client as usize].replace(place) {
+                let before: &mut Beat = &mut self.beats[before];
+                let is_late = before.outlasts(interval + interval / 4);
+                if before.end == End::Heartbeat
+                    && is_late
+                    && peers.last_outage() > Some(before.at())
+                {
+                    before.end = End::Outage;
+                }
+            }
+            if beat.has_left() {
+                peers.remove(&beat.client);
             }
         }
-        for beat in &mut self.beats {
-            if quiet_in(beat).is_some_and(|place| waiting[place] >= OUTAGE_CLIENTS_MIN) {
-                beat.end = End::Outage;
-            }
-        }
+        Ok(())
     }
 
     /// All heartbeats, in order of time.
@@ -157,15 +168,44 @@ impl Server {
         disconnects: bool,
     ) -> anyhow::Result<Score> {
         let mut peers = PeerSet::new(config, threshold)?.disconnects_suspects(disconnects);
-        self.score(|beat| {
-            peers.heartbeat(&beat.client, Heartbeat::unnumbered(), beat.at())?;
-            let timeout = peers.deadline(&beat.client).unwrap_or(Duration::MAX) - beat.at();
-            let has_left = matches!(beat.end, End::Reconnection | End::Never);
-            if has_left || (disconnects && beat.outlasts(timeout)) {
-                peers.remove(&beat.client);
+        let (mut timeouts, mut mistakes) = (0.0, 0);
+        // The deadlines that come before the client's next heartbeat, each with the place of its
+        // last.
+        let mut deadlines = BinaryHeap::new();
+        for (place, beat) in self.beats.iter().enumerate() {
+            while let Some(&Reverse((deadline, last))) = deadlines.peek()
+                && deadline <= beat.at()
+            {
+                deadlines.pop();
+                let silent: &Beat = &self.beats[last];
+                // This tells the set the time. If it sees an outage, it may postpone the deadline.
+                peers.register(&silent.client, deadline)?;
+                match peers.deadline(&silent.client).filter(|later| *later > deadline) {
+                    Some(later) if silent.outlasts(later - silent.at()) => {
+                        deadlines.push(Reverse((later, last)))
+                    }
+                    Some(_) => {}
+                    None => {
+                        mistakes +=
+                            u64::from(last >= self.first_judged && silent.end == End::Heartbeat);
+                        if disconnects {
+                            peers.remove(&silent.client);
+                        }
+                    }
+                }
             }
-            Ok(timeout)
-        })
+            peers.heartbeat(&beat.client, Heartbeat::unnumbered(), beat.at())?;
+            let deadline = peers.deadline(&beat.client).unwrap_or(Duration::MAX);
+            if place >= self.first_judged {
+                timeouts += (deadline - beat.at()).as_secs_f64();
+            }
+            if beat.has_left() {
+                peers.remove(&beat.client);
+            } else if beat.outlasts(deadline - beat.at()) {
+                deadlines.push(Reverse((deadline, place)));
+            }
+        }
+        Ok(Score { timeout: timeouts / self.judged().len() as f64, mistakes })
     }
 
     /// Scores a fixed timeout.

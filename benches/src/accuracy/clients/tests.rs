@@ -55,6 +55,17 @@ fn last_heartbeats_reconnections_and_outages_are_no_false_suspicions() {
 }
 
 #[test]
+fn an_outage_is_the_same_with_a_local_client_and_costs_connections_only_with_a_short_fixed_timeout()
+{
+    let outage = || log(|client, time, _| if client > 0 && time as u32 == 400 { 6.0 } else { 1.0 });
+    assert_eq!(answer(outage()).outages, 199);
+    for row in Answer::new(outage(), &Question::default(), true).unwrap().rows {
+        let is_short = row.threshold.is_none() && row.score.timeout <= 6.0;
+        assert_eq!(row.score.mistakes, if is_short { 199 } else { 0 }, "{row:?}");
+    }
+}
+
+#[test]
 fn a_budget_and_a_longest_timeout_are_respected() {
     let budget = Some(Budget::PerSecond(60.0 / 3_600.0));
     let question = Question { budget, timeout_max: Some(SECOND * 8), interval: None };

@@ -15,6 +15,12 @@ fn many_peers() {
 }
 
 #[test]
+fn tcp_fleets() {
+    let table = printed_table("../../benches/results/accuracy/tcp-fleets.md");
+    publish("benches/MEASURED.md", "tcp-fleets", &table);
+}
+
+#[test]
 fn replay() {
     publish(PAGE, "replay", &printed_table("simulations/replay.txt"));
 }

@@ -2,7 +2,7 @@
 
 use super::{SECOND, Server, ms, set};
 use phi_detector::PeerEvent::{Recovered, Suspected};
-use phi_detector::{Heartbeat, PeerSet};
+use phi_detector::{Config, Heartbeat, PeerSet};
 use std::time::Duration;
 
 #[test]
@@ -56,4 +56,28 @@ fn clients_that_leave_out_heartbeats_while_they_are_busy_do_not_seem_late() {
         _ => ping(peers, client, now),
     });
     assert_eq!(timeout, ms(2_500));
+}
+
+#[test]
+fn clients_that_postpone_a_heartbeat_after_each_message_do_not_seem_late() {
+    let config = Config::recommended(SECOND).timeout_min(ms(1_200));
+    let timeout_beside = |busy_clients: u32| {
+        let mut peers = PeerSet::new(config, 4.0).unwrap();
+        let mut due = Vec::from_iter((0..200).map(|client| client % 10));
+        for tenth in 0..12_000 {
+            for (client, due) in (0..).zip(&mut due) {
+                if *due == tenth {
+                    ping(&mut peers, client, ms(100) * tenth);
+                } else if client < busy_clients && (tenth + client) % 47 == 0 {
+                    peers.activity(&client, ms(100) * tenth);
+                } else {
+                    continue;
+                }
+                *due = tenth + 10;
+            }
+        }
+        peers.register(&900, SECOND * 1_200).unwrap();
+        peers.deadline(&900).unwrap() - SECOND * 1_200
+    };
+    assert_eq!([timeout_beside(0), timeout_beside(100)], [ms(1_200); 2]);
 }

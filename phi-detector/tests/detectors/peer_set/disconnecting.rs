@@ -1,7 +1,7 @@
 //! A server that closes the connections of its suspects.
 
 use super::{SECOND, Server, ms, set};
-use phi_detector::{Config, Heartbeat, PeerSet};
+use phi_detector::{Config, Heartbeat, PeerEvent, PeerSet};
 use std::collections::BTreeMap;
 use std::time::Duration;
 
@@ -42,6 +42,7 @@ fn false_suspicions(mut peers: PeerSet<u32>) -> u32 {
                 continue;
             }
             let now = SECOND * second + ms(2) * client;
+            peers.register(&client, now).unwrap();
             if peers.deadline(&client).is_some_and(|deadline| deadline <= now) {
                 count += 1;
                 peers.remove(&client);
@@ -53,8 +54,37 @@ fn false_suspicions(mut peers: PeerSet<u32>) -> u32 {
 }
 
 #[test]
-fn the_set_learns_that_its_timeout_is_too_short_only_with_the_option() {
-    let without = false_suspicions(set());
-    let with = false_suspicions(set().disconnects_suspects(true));
-    assert!(without > 1_500 && with < without / 10, "{with} with it, {without} without");
+fn the_set_learns_that_its_timeout_is_too_short_unless_it_is_told_that_suspects_stay() {
+    let misinformed = false_suspicions(set().disconnects_suspects(false));
+    assert!(misinformed > 1_500, "{misinformed}");
+    for peers in [set().disconnects_suspects(true), set()] {
+        let count = false_suspicions(peers);
+        assert!(count < misinformed / 10, "{count}, against {misinformed}");
+    }
+}
+
+#[test]
+fn an_outage_gives_each_silence_the_longest_timeout_and_no_more() {
+    let config = Config::recommended(SECOND).timeout_max(SECOND * 15);
+    let mut server = Server::warm(PeerSet::new(config, 4.0).unwrap().disconnects_suspects(true));
+    // Most clients stall for six seconds, and client 499 never returns.
+    server.run(60..66, 0..200);
+    server.run(66..80, 0..499);
+    assert_eq!(server.events, [PeerEvent::Suspected { peer: 499, since: ms(59_499 + 15_000) }]);
+    assert!(server.peers.last_outage().is_some_and(|seen| seen < SECOND * 67));
+    let mut timeouts = (0..499)
+        .map(|client| server.peers.deadline(&client).unwrap() - ms(79_000 + u64::from(client)));
+    assert!(
+        timeouts.all(|timeout| [ms(2_500), SECOND * 10].contains(&timeout)),
+        "it was not learnt"
+    );
+}
+
+#[test]
+fn clients_that_are_suspected_already_are_no_sign_of_an_outage() {
+    let mut server = Server::warm(set().disconnects_suspects(true));
+    for second in 60..150 {
+        server.run(second..second + 1, 0..500 - 5 * (second as u32 - 60));
+    }
+    assert!(server.events.len() > 400 && server.peers.last_outage().is_none());
 }

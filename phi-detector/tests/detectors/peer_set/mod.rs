@@ -78,6 +78,14 @@ fn settings_without_an_interval_are_refused() {
 }
 
 #[test]
+fn the_recommended_shortest_timeout_gives_way_to_a_short_longest_one() {
+    let config = Config::recommended(SECOND).timeout_max(ms(1_800));
+    let server = Server::warm(PeerSet::new(config, 4.0).unwrap());
+    assert_eq!(server.peers.deadline(&0), Some(ms(59_000 + 1_400)));
+    assert!(PeerSet::<u32>::new(config.timeout_min(SECOND * 2), 4.0).is_err());
+}
+
+#[test]
 fn keys_are_borrowed() {
     let mut peers = PeerSet::<String>::new(Config::recommended(SECOND), 4.0).unwrap();
     assert_eq!(peers.deadline("ada"), None);

@@ -108,3 +108,15 @@ fn a_server_that_is_blocked_for_most_of_each_interval_learns_and_survives_a_long
     assert!(since < ms(109_600) + SECOND * 5, "{since:?}");
     assert_eq!(server.peers.status(&0), Some(Status::Suspected { since }), "after more pauses");
 }
+
+#[test]
+fn heartbeats_that_have_waited_in_a_queue_may_have_their_times_of_arrival() {
+    let mut server = Server::warm(set());
+    for (second, client) in (60..70).flat_map(|second| (0..500).map(move |client| (second, client)))
+    {
+        server.poll(SECOND * 70);
+        server.peers.heartbeat(&client, Heartbeat::numbered(second), ms(second * 1_000)).unwrap();
+    }
+    server.run(70..75, 0..500);
+    assert_eq!(server.events, []);
+}

@@ -108,6 +108,8 @@ impl Caller {
     fn wait_until(&mut self, now: &mut Duration, end: Duration) {
         while self.peers.next_poll() <= end {
             *now = self.peers.next_poll().max(*now);
+            // The set may recognise an outage at this time, which moves deadlines.
+            self.peers.activity(&u8::MAX, *now);
             let trusted = self.known.difference(&self.suspected);
             let mut due: BTreeMap<u8, Duration> =
                 trusted.map(|peer| (*peer, self.peers.deadline(peer).unwrap())).collect();

@@ -161,9 +161,13 @@ fn a_level_never_falls_during_a_silence_although_the_tables_change() {
             run.peers.heartbeat(&(32 + step % 97), Heartbeat::unnumbered(), now).unwrap();
             for client in 0..32 {
                 let level = run.peers.phi(&client, now).unwrap();
-                let deadline = deadlines[client as usize];
+                let deadline = run.peers.deadline(&client);
                 assert!(level >= levels[client as usize]);
-                assert_eq!(run.peers.deadline(&client), deadline);
+                // So many silent clients look like an outage, which postpones a disconnection.
+                assert!(
+                    deadline == deadlines[client as usize]
+                        || disconnects && deadline > deadlines[client as usize]
+                );
                 assert_eq!(level >= 4.0, Some(now) >= deadline);
                 levels[client as usize] = level;
             }

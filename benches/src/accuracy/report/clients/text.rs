@@ -61,7 +61,7 @@ fn notes(answer: &Answer) -> Vec<String> {
     ];
     if answer.outages > 0 {
         notes.push(format!(
-            "Silences during which no client was heard, as in a pause or an outage of the server, \
+            "Silences that most clients had in common, as in a pause or an outage of the server, \
              are not counted either: {}.",
             grouped(answer.outages)
         ));
