@@ -121,7 +121,7 @@ fn limits_and_permissions_apply_to_state() {
         answer
     };
     assert!(over_tcp(&head(0)).starts_with("HTTP/1.0 403"));
-    let read = agent.send(b"GET /v1/members/n1/state/k HTTP/1.0\r\nHost: localhost\r\n\r\n");
+    let read = n1.send(b"GET /v1/members/n1/state/k HTTP/1.0\r\nHost: localhost\r\n\r\n");
     assert!(
         read.contains("application/octet-stream")
             && read.contains("nosniff")
