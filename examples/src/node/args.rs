@@ -38,7 +38,7 @@ use gossip_options::NodeOptions;
     fault KIND ...                   for tests, break this node's links: cut, loss, burst, delay, \
     duplicate, reorder, heal\n  \
     help                             list all commands with their arguments\n\
-    docs/design/node-program.md describes the commands, and docs/reference/events.md the events.\n\n\
+    examples/src/node/README.md describes the commands, and docs/reference/events.md the events.\n\n\
     The end of standard input changes nothing unless --exit-with-parent is given.\n\
     SIGTERM and SIGINT make the node leave the cluster. A second signal stops it at once; a third \
     does not even wait for the disk.\n\n\

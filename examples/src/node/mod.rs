@@ -6,7 +6,7 @@
 //! cargo run --example node -- --cluster demo --name n2 --bind 127.0.0.1:7002 --seed 127.0.0.1:7001
 //! ```
 //!
-//! `docs/design/node-program.md` describes the commands, and `docs/reference/events.md` the events.
+//! `examples/src/node/README.md` describes the commands, and `docs/reference/events.md` the events.
 
 mod advice;
 mod args;

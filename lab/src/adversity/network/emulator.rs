@@ -1,5 +1,5 @@
 //! A network on loopback, where nodes break their own links when told to with `fault …` (see
-//! `docs/design/node-program.md`).
+//! `examples/src/node/README.md`).
 
 use std::net::{Ipv4Addr, SocketAddr};
 
