@@ -37,7 +37,7 @@ pub fn command_line(program: &str, arguments: impl Iterator<Item = String>) -> S
 
 /// Quotes an argument for a POSIX shell. Characters that would end a code span in Markdown, or
 /// control a terminal, are replaced.
-fn shell_word(argument: &str) -> String {
+pub(crate) fn shell_word(argument: &str) -> String {
     let printable =
         argument.replace(|character: char| character.is_control() || character == '`', "\u{fffd}");
     // Only a NUL cannot be quoted, and none is left.

@@ -1,14 +1,9 @@
 //! Errors in recordings, worded so that the owner of the file can fix them.
 
 use std::io;
-use std::path::PathBuf;
+use std::path::{Path, PathBuf};
 
-use crate::readable::duration;
-
-/// What to do with a file of any other format.
-const CONVERT: &str = "convert the file to a table with the header timestamp,rtt_ms and a row for \
-                       each request, such as 2026-03-01T12:00:00.25Z,20.5, with rtt_ms empty for \
-                       a loss";
+use crate::readable::{duration, grouped, printable};
 
 /// Why a file could not be parsed.
 #[derive(Debug)]
@@ -30,7 +25,7 @@ impl Fault {
 #[non_exhaustive]
 pub enum TraceError {
     /// The file or directory could not be opened or read.
-    #[error("{}: {source}; check the path and that the file is readable", path.display())]
+    #[error("{}: {source}; check the path and that the file is readable", shown(path))]
     Unreadable {
         /// The path as it was given.
         path: PathBuf,
@@ -38,9 +33,7 @@ pub enum TraceError {
         source: io::Error,
     },
     /// The unpacked file is larger than the program accepts.
-    #[error(
-        "{}: more than {limit_mib} MiB unpacked; cut it into shorter recordings", path.display()
-    )]
+    #[error("{}: more than {limit_mib} MiB unpacked; cut it into shorter recordings", shown(path))]
     TooLarge {
         /// The path as it was given.
         path: PathBuf,
@@ -48,14 +41,17 @@ pub enum TraceError {
         limit_mib: u64,
     },
     /// The directory contains no traces.
-    #[error("{}: no *.csv or *.csv.gz trace in it; give a directory that holds some, or one file \
-        with --trace", path.display())]
+    #[error(
+        "{}: no *.csv or *.csv.gz trace in it; give a directory that holds some, or one file \
+        with --trace",
+        shown(path)
+    )]
     EmptyDirectory {
         /// The path as it was given.
         path: PathBuf,
     },
     /// The content is not a recording, or is ambiguous.
-    #[error("{}: line {line}: {fault}", path.display())]
+    #[error("{}: line {line}: {fault}", shown(path))]
     Malformed {
         /// The path as it was given.
         path: PathBuf,
@@ -82,12 +78,6 @@ pub enum Fault {
         /// The limit.
         bytes_max: usize,
     },
-    /// Text in a format that is recognised, but not read.
-    #[error("this is {what}, which is not read; {CONVERT}")]
-    Unsupported {
-        /// What it is.
-        what: &'static str,
-    },
     /// More than is kept in memory.
     #[error("the file has more than {limit} {what}; cut it into smaller recordings")]
     TooMany {
@@ -102,27 +92,9 @@ pub enum Fault {
         /// The line, shortened.
         found: String,
     },
-    /// Neither a known log, nor a table with known columns.
-    #[error(
-        "`{found}` begins no known log, and no table with a column named for round trips, \
-         arrivals or outcomes; {CONVERT}"
-    )]
-    Header {
-        /// The first line, shortened.
-        found: String,
-    },
-    /// A table that begins with numbers.
-    #[error(
-        "the table begins with `{found}`; write the names of its columns above it, such as \
-         seq,send_ns,recv_ns or timestamp,rtt_ms"
-    )]
-    NoNames {
-        /// The first line, shortened.
-        found: String,
-    },
     /// More or fewer columns than the header names.
     #[error(
-        "{found} column{}; each row must have {needed}, as many as the {model}, with the arrival \
+        "{found} column{}; each row must have {needed}, as many as the first, with the arrival \
          or round trip left empty for a loss, but this is `{row}`",
         if *found == 1 { "" } else { "s" }
     )]
@@ -131,8 +103,6 @@ pub enum Fault {
         found: usize,
         /// The number of columns of the table.
         needed: usize,
-        /// What sets that number: the header, or the first row.
-        model: &'static str,
         /// The row, shortened.
         row: String,
     },
@@ -150,41 +120,6 @@ pub enum Fault {
     InPlaceOfRecord {
         /// What the other lines are.
         what: &'static str,
-        /// The line, shortened.
-        found: String,
-    },
-    /// Many lines of a server's log that may be heartbeats in other words.
-    #[error(
-        "`{found}` and many other lines may be heartbeats, but are worded differently from the \
-         usual ones; remove the words that differ, or delete these lines if they are not heartbeats"
-    )]
-    OtherHeartbeats {
-        /// The first of the lines, shortened.
-        found: String,
-    },
-    /// A log whose heartbeats begin after the lines from which its format is detected.
-    #[error(
-        "`{found}` and most later lines are heartbeats, but the log begins with too many other \
-         lines for its format to be detected; delete the lines above this one"
-    )]
-    LateHeartbeats {
-        /// The first of the heartbeats, shortened.
-        found: String,
-    },
-    /// A server's table of pings and answers, which does not say which of them arrived.
-    #[error(
-        "`{column}` lists pings and fewer answers, so the server may have sent the pings itself; \
-         keep only the rows of the messages that it received"
-    )]
-    Unanswered {
-        /// The name of the column in the file.
-        column: String,
-    },
-    /// A line whose words contradict each other.
-    #[error(
-        "`{found}` could mean up or down; reword such lines so that they say only one of these"
-    )]
-    UpOrDown {
         /// The line, shortened.
         found: String,
     },
@@ -228,7 +163,10 @@ pub enum Fault {
         found: String,
     },
     /// Times that could be in any unit.
-    #[error("{column} is `{found}`, in no unit that its name says; give --unit ns, us, ms or s")]
+    #[error(
+        "{column} is `{found}`, in no unit that its name says; give --unit ns, us, ms or s, \
+         or save a spreadsheet's dates as yyyy-mm-dd hh:mm:ss.000"
+    )]
     UnitNeeded {
         /// The name of the column in the file.
         column: String,
@@ -249,7 +187,7 @@ pub enum Fault {
     /// Only arrival times, and no interval was given.
     #[error(
         "the only times are those of arrival, in `{column}`; say how far apart heartbeats were \
-         sent with --interval"
+         sent with --interval, or give --clients if this is the log of a server"
     )]
     IntervalNeeded {
         /// The name of the column in the file.
@@ -328,7 +266,9 @@ pub enum Fault {
         found: String,
     },
     /// Nothing arrived.
-    #[error("the file ends without one reply or arrival; check that the peer answered")]
+    #[error(
+        "the file ends without one reply or arrival; check that the peer answered, and any value of --ok"
+    )]
     NoArrivals,
     /// A line of ping that cannot be used.
     #[error("`{found}` {advice}")]
@@ -348,124 +288,105 @@ pub enum Fault {
         /// The first reply, shortened.
         found: String,
     },
-    /// Round trips that could be in any unit.
-    #[error(
-        "{column} is `{found}`, a round trip without a unit; give --unit ms, or ns, us or s{}",
-        success_hint(found)
-    )]
-    RttUnitNeeded {
-        /// The name of the column in the file.
-        column: String,
-        /// Its first value.
-        found: String,
-    },
-    /// Times beside round trips that could be in any unit.
-    #[error(
-        "{column} is `{found}`, a time in no stated unit; say about how far apart the round trips \
-         were measured with --interval, or put the unit into the name, as in time_s"
-    )]
-    TimeUnitNeeded {
-        /// The name of the column in the file.
-        column: String,
-        /// Its first time.
-        found: String,
-    },
-    /// A column without a known meaning that seems to mark losses.
-    #[error(
-        "column {number} has numbers, but none in `{row}`; name it rtt_ms if it holds round trips \
-         in milliseconds, or else remove it"
-    )]
-    UnknownColumn {
-        /// One-based.
-        number: usize,
-        /// The row, shortened.
-        row: String,
-    },
-    /// A column without a known meaning that seems to tell several hosts apart.
-    #[error(
-        "`{column}` is not used, but seems to name several hosts ({found}); rename it so that it \
-         alone is called `host`, or delete it if all rows are about one link"
-    )]
-    UnusedHosts {
-        /// The name of the column in the file.
-        column: String,
-        /// Some of the names, quoted.
-        found: String,
-    },
-    /// A column without a known meaning that seems to tell several links to one host apart.
-    #[error(
-        "`{column}` is not used, but seems to name several links to the same `{host}` ({found}); \
-         keep only the rows with one value of `{column}`, or delete that column if they are all \
-         about one link"
-    )]
-    SeveralLinks {
-        /// The name of the column in the file.
-        column: String,
-        /// The name of the column that is read as the host.
-        host: String,
-        /// Some of the names, quoted.
-        found: String,
-    },
-    /// A column that counts losses which have no rows of their own.
-    #[error(
-        "`{column}` is `{found}` in a row that would count as one reply, so a row seems to \
-         summarise several requests; give a recording with a line for each request, such as a log \
-         of ping, or delete that column if it does not report losses"
-    )]
-    LossesSummarised {
-        /// The name of the column in the file.
-        column: String,
-        /// The cell, shortened.
-        found: String,
-    },
     /// Lines whose times show that they are not periodic checks.
     #[error(
         "the lines follow no steady interval, as in a log that has a line only when a host goes \
          down or comes back; give a recording with a line for each check, such as a log of ping"
     )]
     NoSteadyInterval,
-    /// A column without a known meaning that names a failure beside a reply.
-    #[error(
-        "`{column}` is not used, but says `{found}` in a row that would count as a reply; if it \
-         marks failures, rename it so that it alone is called `status`, or else delete it"
-    )]
-    UnusedFailure {
-        /// The name of the column in the file.
-        column: String,
-        /// The cell, shortened.
-        found: String,
-    },
-    /// The same for a column that already has the name of outcomes.
-    #[error(
-        "`{column}` says `{found}` in a row that would count as a reply; if that is a failure, \
-         leave `{value}` empty in such rows, or else delete `{column}`"
-    )]
-    StatusUnclear {
-        /// The name of the column in the file.
-        column: String,
-        /// The cell, shortened.
-        found: String,
-        /// The name of the column that shows whether a heartbeat arrived.
-        value: String,
-    },
-    /// Times that seem to count days since 1900.
-    #[error(
-        "{column} is `{found}`, which looks like a spreadsheet's serial date; format the column as \
-         yyyy-mm-dd hh:mm:ss.000 and save it again, or else put its unit into its name, as in time_s"
-    )]
-    SerialDate {
-        /// The name of the column in the file.
-        column: String,
-        /// The cell, shortened.
-        found: String,
-    },
-    /// A file that can be read if options are added. The message has two lines.
-    #[error("{}.\n{}", problem(cause), remedy(cause, options))]
+    /// A file whose meaning the user has to declare. The message may have several lines.
+    #[error("{problem}")]
     OptionsNeeded {
-        /// What the file does not say.
-        cause: Box<Fault>,
-        /// Options that have been tried.
+        /// What is in the file, and what it does not say.
+        problem: String,
+        /// The options to complete.
         options: String,
+    },
+    /// An option that would have no effect.
+    #[error("{option} cannot be used, as {why}; leave it out")]
+    OptionUnused {
+        /// The option.
+        option: String,
+        /// What contradicts it.
+        why: String,
+    },
+    /// Times and round trips that may be in different units.
+    #[error(
+        "neither `{time}` nor `{rtt}` states its unit; add the units to the roles, as in \
+         time_s and rtt_ms, in --columns or --pattern"
+    )]
+    UnitsNeeded {
+        /// The name of the times.
+        time: String,
+        /// The name of the round trips.
+        rtt: String,
+    },
+    /// A line that matches the pattern, but has no time.
+    #[error(
+        "`{found}` has no timestamp of a usual form; add a group such as (?<time>\\S+) to --pattern"
+    )]
+    NoTimestamp {
+        /// The line, shortened.
+        found: String,
+    },
+    /// More links than can be reported one by one.
+    #[error(
+        "the file has more than {limit} hosts; give --clients if they are the clients of one \
+         server, or else cut it into smaller recordings"
+    )]
+    TooManyHosts {
+        /// The limit.
+        limit: usize,
+    },
+    /// Sequence numbers whose gaps are no losses.
+    #[error(
+        "the sequence numbers of a host do not count in steps of one, as if they numbered the rows \
+         of all hosts; name the columns with --columns, and leave `seq` out"
+    )]
+    SharedNumbers,
+    /// A round trip that may stand for a loss.
+    #[error(
+        "{} round trips are exactly {} ms, as if that stood for a loss; give --lost {1}ms if it \
+         does, or --lost none if they are replies",
+        grouped(*count), *rtt_ns as f64 / 1e6
+    )]
+    RepeatedRoundTrip {
+        /// The value.
+        rtt_ns: i64,
+        /// How often it occurs.
+        count: usize,
+    },
+    /// Several rows for each heartbeat of a client.
+    #[error(
+        "the rows of most clients come in bursts, one every {}; give that time as --interval to \
+         count each burst as one heartbeat, or the time between two rows to count them all",
+        duration(*period_ns)
+    )]
+    Bursts {
+        /// The time from one burst to the next.
+        period_ns: i64,
+    },
+    /// The same on a link.
+    #[error(
+        "the rows come in bursts, one every {}; if they are about several hosts, give their column \
+         the role `host`, or else keep one row of each burst",
+        duration(*period_ns)
+    )]
+    BurstsOnLink {
+        /// The time from one burst to the next.
+        period_ns: i64,
+    },
+    /// A reading in which the link hardly ever works.
+    #[error(
+        "{} of {} heartbeats would be lost; check --ok, --interval and the roles, or cut out the \
+         time in which the link was down",
+        grouped(*lost), grouped(*all)
+    )]
+    NearlyAllLost {
+        /// The lost heartbeats.
+        lost: usize,
+        /// All heartbeats.
+        all: usize,
     },
     /// Too short a recording to judge.
     #[error("only {found} heartbeats arrive, and {needed} are needed; record for longer")]
@@ -513,27 +434,21 @@ pub enum Fault {
     },
 }
 
-/// The message of a fault without its advice, which follows the last semicolon.
-fn problem(fault: &Fault) -> String {
-    let message = fault.to_string();
-    message.rsplit_once("; ").map_or(&*message, |(problem, _)| problem).to_owned()
-}
-
-/// Names the options with which a file can be read. Their values are guesses.
-fn remedy(cause: &Fault, options: &str) -> String {
-    let hint = match cause {
-        Fault::RttUnitNeeded { found, .. } => success_hint(found),
-        _ => "",
-    };
-    let values =
-        if options.contains(" --") { "those are the right values" } else { "that is right" };
-    format!("Add `{options}` if {values}{hint}.")
-}
-
-/// A column that begins with 1 or 0 may hold outcomes instead of round trips.
-fn success_hint(first_value: &str) -> &'static str {
-    match first_value {
-        "0" | "1" => ", or name the column `success` if 1 means up and 0 down",
-        _ => "",
+impl TraceError {
+    /// The options that the file needs, with words in capitals for the user to replace.
+    pub fn options(&self) -> Option<&str> {
+        let Self::Malformed { fault, .. } = self else { return None };
+        match fault {
+            Fault::OptionsNeeded { options, .. } => Some(options),
+            Fault::UnitNeeded { .. } => Some("--unit UNIT"),
+            Fault::IntervalNeeded { .. } | Fault::NoSendTimes { .. } | Fault::Bursts { .. } => {
+                Some("--interval TIME")
+            }
+            _ => None,
+        }
     }
+}
+
+fn shown(path: &Path) -> String {
+    printable(&path.to_string_lossy())
 }

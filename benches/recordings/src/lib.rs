@@ -8,6 +8,7 @@
 //! A [`Trace`] that was read is well formed: sequence numbers and send times increase, and nothing
 //! arrives before it was sent.
 
+mod bursts;
 mod clients;
 mod error;
 mod formats;
@@ -16,10 +17,10 @@ mod load;
 mod notes;
 mod number;
 mod numbering;
-mod options;
-mod quotes;
 pub mod readable;
+mod reading;
 mod records;
+mod roles;
 mod series;
 mod stamp;
 #[cfg(test)]
@@ -29,8 +30,7 @@ mod trace;
 
 pub use clients::{ClientArrival, ClientLog};
 pub use error::{Fault, TraceError};
-pub use hints::Hints;
-pub use load::{Loaded, directory, file, from_bytes, load, read, recording, recordings};
+pub use hints::{Columns, Hints, Pattern};
+pub use load::{Loaded, Reading, directory, file, from_bytes, load, read, recording, recordings};
 pub use number::Unit;
-pub use records::Senders;
 pub use trace::{ARRIVALS_MIN, Calendar, Nature, Recording, Row, Trace};

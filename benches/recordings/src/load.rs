@@ -7,10 +7,11 @@ use std::path::{Path, PathBuf};
 use crate::clients::{self, ClientLog};
 use crate::error::{ParseError, TraceError};
 use crate::hints::Hints;
-use crate::records::{Contents, Senders};
+use crate::readable::{losses, printable};
+use crate::records::Contents;
 use crate::text::{FILE_MIB_MAX, check_size};
 use crate::trace::{Recording, Trace};
-use crate::{formats, options, series};
+use crate::{formats, reading, series};
 
 /// Reads one recording for each host of a file that replied. There is at least one. If the file has
 /// several hosts, the name of each trace ends with its host.
@@ -19,8 +20,9 @@ use crate::{formats, options, series};
 ///
 /// [`TraceError`] names the file, the line and what to do.
 pub fn recordings(path: &Path, hints: &Hints) -> Result<Vec<Recording>, TraceError> {
-    let read = |hints: &Hints| series::recordings(contents(path, hints)?, &name_of(path), hints);
-    read(hints).map_err(|refusal| refused(refusal, path, hints, |it| Ok(most_arrivals(&read(it)?))))
+    contents(path, hints)
+        .and_then(|contents| series::recordings(contents, &name_of(path), hints))
+        .map_err(|error| in_file(error, path))
 }
 
 /// What a file holds.
@@ -32,40 +34,52 @@ pub enum Loaded {
     Clients(ClientLog),
 }
 
+/// What was read from a file, for the user to check.
+#[derive(Debug, Clone)]
+pub struct Reading {
+    /// The first rows as they were understood.
+    pub first_rows: Vec<String>,
+    /// The number of heartbeats, senders, losses and skipped lines.
+    pub totals: String,
+}
+
 /// Like [`recordings`], but reads the log of a server as a whole.
 ///
 /// # Errors
 ///
 /// As [`recordings`].
-pub fn load(path: &Path, hints: &Hints, senders: Senders) -> Result<Loaded, TraceError> {
-    let read = |hints: &Hints| {
-        let contents = formats::read_as(open(path)?, hints, senders)?;
-        if senders == Senders::Clients || clients::is_log_of_clients(&contents, hints) {
-            clients::merge(contents, name_of(path)).map(Loaded::Clients)
-        } else {
-            series::recordings(contents, &name_of(path), hints).map(Loaded::Hosts)
-        }
-    };
-    let arrivals = |hints: &Hints| match read(hints)? {
-        Loaded::Hosts(recordings) => Ok(most_arrivals(&recordings)),
-        Loaded::Clients(log) => Ok(log.arrivals.len()),
-    };
-    read(hints).map_err(|refusal| refused(refusal, path, hints, arrivals))
+pub fn load(path: &Path, hints: &Hints) -> Result<(Loaded, Reading), TraceError> {
+    contents(path, hints)
+        .and_then(|contents| loaded(contents, name_of(path), hints))
+        .map_err(|error| in_file(error, path))
 }
 
-pub(crate) fn most_arrivals(recordings: &[Recording]) -> usize {
-    recordings.iter().map(|it| it.trace.rows.len() - it.trace.lost()).max().unwrap_or_default()
-}
-
-/// Completes a refusal with the options that would cure it.
-fn refused(
-    refusal: ParseError,
-    path: &Path,
+pub(crate) fn loaded(
+    contents: Contents,
+    name: String,
     hints: &Hints,
-    arrivals: impl Fn(&Hints) -> Result<usize, ParseError>,
-) -> TraceError {
-    // A pipe cannot be read again.
-    in_file(if path.is_file() { options::checked(refusal, hints, arrivals) } else { refusal }, path)
+) -> Result<(Loaded, Reading), ParseError> {
+    let first_rows = reading::first_rows(&contents);
+    let (senders, skipped) = (contents.hosts.len(), contents.notes.skipped());
+    let (loaded, heartbeats, lost) = if contents.is_of_server || hints.clients {
+        let records = contents.hosts.iter().flat_map(|host| &host.records);
+        let lost = losses(records.filter(|record| record.delay_ns.is_none()).count(), false);
+        let log = clients::merge(contents, name, hints)?;
+        let heartbeats = log.arrivals.len();
+        (Loaded::Clients(log), heartbeats, lost)
+    } else {
+        let all = series::recordings(contents, &name, hints)?;
+        let heartbeats = all.iter().map(|it| it.trace.rows.len()).sum();
+        let lost = losses(
+            all.iter().map(|it| it.trace.lost()).sum(),
+            all.iter().all(|it| it.shows_losses),
+        );
+        (Loaded::Hosts(all), heartbeats, lost)
+    };
+    Ok((
+        loaded,
+        Reading { first_rows, totals: reading::totals(heartbeats, senders, &lost, skipped) },
+    ))
 }
 
 /// Reads a file that is about one host.
@@ -164,7 +178,7 @@ fn is_trace(path: &Path) -> bool {
 
 /// The name of a file without the extensions of recordings, in either case.
 fn name_of(path: &Path) -> String {
-    let name = path.file_name().map(|name| name.to_string_lossy()).unwrap_or_default();
+    let name = printable(&path.file_name().unwrap_or_default().to_string_lossy());
     [".gz", ".csv", ".tsv", ".txt", ".log"]
         .iter()
         .fold(&*name, |name, ending| {
@@ -261,7 +275,7 @@ mod tests {
         std::fs::write(&path, b"seq,send_ns,recv_ns\n0,0,\xff\n").unwrap();
         let message = file(&path).unwrap_err().to_string();
         assert!(
-            message.contains("bad.csv: line 2: recv_ns is `ÿ`; write a whole number"),
+            message.contains("bad.csv: line 2: recv_ns is `\u{fffd}`; write a time"),
             "{message}"
         );
         std::fs::remove_dir_all(dir).unwrap();

@@ -4,6 +4,8 @@ use std::fmt;
 
 use crate::readable::{grouped, quoted};
 
+const SKIPPED: &str = "lines skipped";
+
 /// Remarks about a file. They are displayed each after a semicolon.
 #[derive(Debug, Default, Clone)]
 pub(crate) struct Notes {
@@ -49,7 +51,11 @@ impl Notes {
 
     /// Counts a line that was not used.
     pub(crate) fn skip(&mut self, line: u64, text: &str) {
-        self.line("lines skipped", line, text);
+        self.line(SKIPPED, line, text);
+    }
+
+    pub(crate) fn skipped(&self) -> usize {
+        self.kinds.iter().find(|kind| kind.what == SKIPPED).map_or(0, |kind| kind.count)
     }
 }
 

@@ -52,10 +52,15 @@ pub(crate) fn duration(ns: i64) -> String {
     seconds(ns as f64 / 1e9)
 }
 
-/// The start of `text`, safe to print: characters that a terminal would obey are escaped.
+/// The start of `text`, safe to print.
 pub(crate) fn quoted(text: &str) -> String {
+    printable(text.char_indices().nth(QUOTED_CHARS_MAX).map_or(text, |(end, _)| &text[..end]))
+}
+
+/// Escapes the characters that a terminal would obey.
+pub fn printable(text: &str) -> String {
     let mut quoted = String::new();
-    for c in text.chars().take(QUOTED_CHARS_MAX) {
+    for c in text.chars() {
         let sets_direction = matches!(c, '\u{202a}'..='\u{202e}' | '\u{2066}'..='\u{2069}');
         if c.is_control() || sets_direction {
             quoted.extend(c.escape_default());

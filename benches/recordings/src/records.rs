@@ -15,18 +15,6 @@ pub(crate) const HEARTBEATS_MAX: usize = 10_000_000;
 pub(crate) const HOSTS_MAX: usize = 256;
 /// As many as a `PeerSet` holds by default.
 pub(crate) const CLIENTS_MAX: usize = 1_000_000;
-/// With fewer senders, a file is read as separate links unless the user says otherwise.
-pub(crate) const CLIENTS_MIN: usize = 10;
-
-/// What the senders in a file are.
-#[derive(Debug, Default, Clone, Copy, PartialEq, Eq)]
-pub enum Senders {
-    /// The file shows whether they are separate links or the clients of one server.
-    #[default]
-    Unknown,
-    /// They are the clients of one server.
-    Clients,
-}
 
 /// What one line says about a heartbeat. A request is a heartbeat, and its reply is the arrival.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -92,10 +80,8 @@ pub(crate) struct Format {
     pub(crate) waits_after_loss: bool,
     /// The column of arrival times, if the file is a table of nothing else.
     pub(crate) arrival_column: Option<String>,
-    /// Whether it calls its senders clients, connections or the like.
-    pub(crate) names_clients: bool,
-    /// Whether its times have no unit, and were taken as seconds.
-    pub(crate) assumes_seconds: bool,
+    /// Whether its meaning comes from names of columns or from the user, and so may be mistaken.
+    pub(crate) is_declared: bool,
 }
 
 /// The records about one host.
@@ -142,31 +128,30 @@ pub(crate) struct Contents {
     pub(crate) clock: Clock,
     pub(crate) notes: Notes,
     pub(crate) last_line: u64,
-    /// Whether the format suits the log of a server, which has far more senders.
-    pub(crate) allows_clients: bool,
-    /// The number of losses that the file's totals state, with their line and its text.
-    pub(crate) stated_losses: Option<(u64, u64, String)>,
-    /// The place of each host, by its [`key`].
+    /// Whether the senders are the clients of a server. They may be far more than hosts, and their
+    /// names are compared exactly.
+    pub(crate) is_of_server: bool,
+    /// The place of each host, by its [`key`](Self::key).
     places: HashMap<String, usize>,
     records: usize,
 }
 
-/// Host names ignore case, a final dot, and the full-width forms of characters.
-fn key(name: &str) -> Cow<'_, str> {
-    let name = name.trim_end_matches('.');
-    if name.bytes().all(|c| c.is_ascii() && !c.is_ascii_uppercase()) {
-        return name.into();
-    }
-    let narrow = |c: char| match c {
-        '\u{ff01}'..='\u{ff5e}' => char::from_u32(u32::from(c) - 0xfee0).unwrap_or(c),
-        _ => c,
-    };
-    name.chars().map(|c| narrow(c).to_ascii_lowercase()).collect()
-}
-
 impl Contents {
+    /// Host names ignore case and a final dot.
+    fn key<'a>(&self, name: &'a str) -> Cow<'a, str> {
+        if self.is_of_server {
+            return name.into();
+        }
+        let name = name.trim_end_matches('.');
+        if name.bytes().any(|c| c.is_ascii_uppercase()) {
+            name.to_ascii_lowercase().into()
+        } else {
+            name.into()
+        }
+    }
+
     pub(crate) fn find_host(&self, name: &str) -> Option<usize> {
-        self.places.get(&*key(name)).copied()
+        self.places.get(&*self.key(name)).copied()
     }
 
     /// The place of the host that the line `text` is about, which is added if it is new. A line
@@ -182,21 +167,15 @@ impl Contents {
             all if all.len() == CLIENTS_MAX => {
                 return Err(Fault::TooMany { what: "clients", limit: CLIENTS_MAX });
             }
-            all if all.len() == HOSTS_MAX && !self.allows_clients => {
-                return Err(Fault::TooMany { what: "hosts", limit: HOSTS_MAX });
+            all if all.len() == HOSTS_MAX && !self.is_of_server => {
+                return Err(Fault::TooManyHosts { limit: HOSTS_MAX });
             }
             _ => self.hosts.push(Host { name: name.into(), ..Host::default() }),
         }
         let place = self.hosts.len() - 1;
         self.places.remove("");
-        self.places.insert(key(&self.hosts[place].name).into_owned(), place);
+        self.places.insert(self.key(&self.hosts[place].name).into_owned(), place);
         Ok(place)
-    }
-
-    /// Removes all hosts, so that their records can be grouped in another way.
-    pub(crate) fn take_hosts(&mut self) -> Vec<Host> {
-        self.places.clear();
-        std::mem::take(&mut self.hosts)
     }
 
     /// Adds the record of the line `text` to the host at `place`.
@@ -224,7 +203,7 @@ mod tests {
         for place in 0..HOSTS_MAX {
             assert_eq!(contents.host(&place.to_string(), ""), Ok(place));
         }
-        assert!(matches!(contents.host("more", ""), Err(Fault::TooMany { what: "hosts", .. })));
+        assert!(matches!(contents.host("more", ""), Err(Fault::TooManyHosts { .. })));
         let record = Record { seq: 0, at_ns: None, delay_ns: None, line: 1 };
         assert_eq!(contents.add(0, record, ""), Ok(()));
         assert!(matches!(contents.add(1, record, ""), Err(Fault::TooMany { .. })));

@@ -1,7 +1,10 @@
 //! Timestamps as `ping`, `ts`, `date`, PowerShell and loggers write them, anywhere in a line.
 
+use std::sync::LazyLock;
+
 use jiff::civil;
 use jiff::fmt::strtime::BrokenDownTime;
+use regex::Regex;
 
 use crate::number::{DAY_NS, SECOND_NS, Style, Unit, bounded, digits};
 
@@ -25,6 +28,20 @@ const WEEKDAYS: [&str; 21] = [
     "mon", "tue", "wed", "thu", "fri", "sat", "sun", "mo", "di", "mi", "do", "fr", "sa", "so",
     "lun", "mar", "mer", "jeu", "ven", "sam", "dim",
 ];
+
+/// The first timestamp in a line of a log. If that is a time of day with a date in words or in a
+/// local form, it is the whole line, from which [`Stamp::of_day`] picks the parts.
+pub(crate) fn first_stamp(line: &str) -> Option<&str> {
+    static STAMP: LazyLock<Option<Regex>> = LazyLock::new(|| {
+        let unix = r"\b[12]\d{9}(\d{3}){0,3}(\.\d+)?\b";
+        let date = r"\d{4}-\d\d-\d\d[T ]|\d\d/[A-Za-z]{3}/\d{4}:";
+        let zone = r"Z| ?[+-]\d\d:?\d\d\b| UTC";
+        let full = format!(r"({date})\d\d:\d\d:\d\d([.,]\d+)?({zone})?");
+        Regex::new(&format!(r"(?-u){unix}|{full}|\b\d?\d:\d\d:\d\d\b")).ok()
+    });
+    let found = STAMP.as_ref()?.find(line)?;
+    Some(if found.len() > "12:00:00".len() { found.as_str() } else { line })
+}
 
 /// A timestamp, which may need those before it to be understood: see [`Clock`].
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -67,6 +84,14 @@ impl Stamp {
     /// The time of day in `text`, with the date if there is one.
     pub(crate) fn of_day(text: &str) -> Option<Self> {
         Self::take_of_day(&mut words(text))
+    }
+
+    /// Whether `text` is a date or a time of day, with nothing else than perhaps a zone.
+    pub(crate) fn is_whole(text: &str) -> bool {
+        let mut words = words(text);
+        let is_zone = |word: &&str| word.len() <= 4 && word.ends_with('T');
+        Self::take_of_day(&mut words).is_some()
+            && words.iter().all(|it| it.is_empty() || is_zone(it))
     }
 
     /// Whether it has a date that can be read in just one way.
@@ -138,7 +163,8 @@ fn take_time(word: &mut &str, follows_date: bool) -> Option<i64> {
     Some(whole.as_secs() * SECOND_NS + Style::of(fraction).scaled(fraction, SECOND_NS).unwrap_or(0))
 }
 
-/// Takes `AM`, `p.m.` and a zone that follow a time of day. Returns the time, and whether it is UTC.
+/// Takes `AM`, `p.m.` and a zone that follow a time of day. Returns the time, and whether it is
+/// UTC.
 fn take_suffixes(mut ns: i64, words: &mut [&str]) -> (i64, bool) {
     let noon_ns = DAY_NS / 2;
     let mut is_utc = false;
@@ -181,6 +207,7 @@ impl Date {
             (4, b'.') => &["%Y.%m.%d"],
             (1 | 2, b'.') => &["%d.%m.%Y"],
             (1 | 2, b'-') => &["%m-%d-%Y", "%d-%m-%Y"],
+            (2, b'/') if rest[1..].starts_with(char::is_alphabetic) => &["%d/%b/%Y"],
             (1 | 2, b'/') => &["%m/%d/%Y", "%d/%m/%Y"],
             _ => return None,
         };
@@ -318,6 +345,7 @@ mod tests {
             "2026-03-14_14:00:00,Reply",
             "14.03.2026 14:00:00 - Antwort",
             "14/03/2026 14:00",
+            "10.0.0.7 - - [14/Mar/2026:15:00:00 +0100] GET",
             "3/14/2026 2:00:00 PM - Reply",
             "Sat Mar 14 14:00:00 UTC 2026: 64 bytes",
             "Sat, 14 Mar 2026 09:00:00 -0500 64 bytes",

@@ -1,23 +1,22 @@
-//! Turns bytes into lines: compressed or not, in UTF-8, UTF-16 or a code page, with any line
-//! endings.
+//! Turns bytes into lines: compressed or not, in UTF-8 or UTF-16, with any line endings.
 
+use std::borrow::Cow;
 use std::collections::VecDeque;
 use std::fs::File;
 use std::io::{self, BufRead, BufReader, Cursor, Read, Seek};
+use std::sync::LazyLock;
 
+use encoding_rs_io::DecodeReaderBytesBuilder;
 use flate2::read::MultiGzDecoder;
+use regex::Regex;
 
 use crate::error::{Fault, ParseError};
-use crate::quotes;
 
 /// The largest accepted size of an unpacked file. A million heartbeats take about 30 MiB.
 pub(crate) const FILE_MIB_MAX: u64 = 2048;
 /// The longest accepted line. `fping -C` writes all round trips on one.
 const LINE_BYTES_MAX: usize = 1 << 20;
-/// A quoted cell may continue on so many lines.
-const CELL_LINES_MAX: usize = 50;
-/// No more lines are read ahead once they are so many, or take this much memory.
-const AHEAD_LINES_MAX: usize = 100_000;
+/// No more lines are read ahead once they take this much memory.
 const AHEAD_BYTES_MAX: usize = 4 << 20;
 /// Gzip cannot pack data by a larger factor.
 const GZIP_RATIO_MAX: u64 = 1_032;
@@ -53,8 +52,6 @@ pub(crate) struct Lines {
     cut: bool,
     /// How many lines had zero bytes, and the first of them.
     zeroed: Option<(usize, u64)>,
-    /// Lines that were read in vain in search of a closing quote.
-    unjoined: VecDeque<(u64, String)>,
     bytes: Vec<u8>,
     text: String,
 }
@@ -70,20 +67,15 @@ impl Lines {
         if let Some((_, what)) = FOREIGN.iter().find(|(magic, _)| start.starts_with(magic)) {
             return Err(ParseError::Malformed(1, Fault::Foreign { what }));
         }
-        let text: Box<dyn Read> = Box::new(Limited { text, left: FILE_MIB_MAX << 20 });
-        let text: Box<dyn Read> = match start[..] {
-            [0xff, 0xfe, ..] | [1..=255, 0, ..] => Box::new(Utf16::new(text, u16::from_le_bytes)),
-            [0xfe, 0xff, ..] | [0, 1..=255, ..] => Box::new(Utf16::new(text, u16::from_be_bytes)),
-            _ => text,
-        };
+        let text = Limited { text, left: FILE_MIB_MAX << 20 };
+        let text = DecodeReaderBytesBuilder::new().utf8_passthru(true).build(text);
         Ok(Self {
-            input: BufReader::with_capacity(1 << 16, text),
+            input: BufReader::with_capacity(1 << 16, Box::new(text)),
             ahead: VecDeque::new(),
             number: 0,
             after_return: false,
             cut: false,
             zeroed: None,
-            unjoined: VecDeque::new(),
             bytes: Vec::new(),
             text: String::new(),
         })
@@ -101,10 +93,10 @@ impl Lines {
         Ok(number.map(|number| (number, self.text.as_str())))
     }
 
-    /// As many of the next lines as may be read ahead. [`next`](Self::next) gives them again.
-    pub(crate) fn ahead(&mut self) -> Result<Vec<(u64, &str)>, ParseError> {
+    /// Up to `count` of the next lines. [`next`](Self::next) gives them again.
+    pub(crate) fn ahead(&mut self, count: usize) -> Result<Vec<(u64, &str)>, ParseError> {
         let mut bytes: usize = self.ahead.iter().map(|(_, text)| text.len()).sum();
-        while self.ahead.len() < AHEAD_LINES_MAX
+        while self.ahead.len() < count
             && bytes < AHEAD_BYTES_MAX
             && let Some(number) = self.read()?
         {
@@ -122,7 +114,7 @@ impl Lines {
     /// Whether the line that was given last ends the file without a line end. Then it may be
     /// incomplete, as when a recorder is killed.
     pub(crate) fn may_be_cut(&self) -> bool {
-        self.cut && self.ahead.is_empty() && self.unjoined.is_empty()
+        self.cut && self.ahead.is_empty()
     }
 
     /// How many lines had zero bytes, and the number of the first.
@@ -130,53 +122,13 @@ impl Lines {
         self.zeroed
     }
 
-    /// Reads the next row into `text`. A quoted cell may continue on the next lines, and then has
-    /// spaces for its line breaks.
-    fn read(&mut self) -> Result<Option<u64>, ParseError> {
-        let number = match self.unjoined.pop_front() {
-            Some((number, text)) => {
-                self.text = text;
-                Some(number)
-            }
-            None => self.read_line()?,
-        };
-        if number.is_none() || !quotes::ends_in_cell(&self.text) {
-            return Ok(number);
-        }
-        let first = std::mem::take(&mut self.text);
-        let (mut row, mut joined) = (first.clone(), 0);
-        while joined < CELL_LINES_MAX && row.len() < LINE_BYTES_MAX {
-            if joined == self.unjoined.len() {
-                let Some(next) = self.read_line()? else { break };
-                self.unjoined.push_back((next, std::mem::take(&mut self.text)));
-            }
-            let next = &self.unjoined[joined].1;
-            if !quotes::continues_cell(next) || quotes::is_next_row(&first, next) {
-                break;
-            }
-            row = format!("{row} {next}");
-            joined += 1;
-            if !quotes::ends_in_cell(&row) {
-                self.unjoined.drain(..joined);
-                self.text = row;
-                return Ok(number);
-            }
-        }
-        self.text = first;
-        Ok(number)
-    }
-
     /// Reads the next non-blank line into `text`. The fences of a Markdown code block count as
     /// blank.
-    fn read_line(&mut self) -> Result<Option<u64>, ParseError> {
+    fn read(&mut self) -> Result<Option<u64>, ParseError> {
         while self.read_bytes()? {
             self.number += 1;
             self.text.clear();
-            match str::from_utf8(&self.bytes) {
-                Ok(text) => self.text.push_str(text),
-                // A code page. The characters that matter here are the same in all of them.
-                Err(_) => self.text.extend(self.bytes.iter().map(|byte| char::from(*byte))),
-            }
+            self.text.push_str(&String::from_utf8_lossy(&self.bytes));
             let text = self.text.trim_start_matches('\u{feff}');
             if !text.trim().is_empty() && !text.starts_with("```") {
                 let mark = self.text.len() - text.len();
@@ -286,34 +238,10 @@ impl Read for Limited {
     }
 }
 
-/// Turns UTF-16 into UTF-8.
-struct Utf16 {
-    text: BufReader<Box<dyn Read>>,
-    unit: fn([u8; 2]) -> u16,
-    ready: VecDeque<u8>,
-}
-
-impl Utf16 {
-    fn new(text: Box<dyn Read>, unit: fn([u8; 2]) -> u16) -> Self {
-        Self { text: BufReader::new(text), unit, ready: VecDeque::new() }
-    }
-}
-
-impl Read for Utf16 {
-    fn read(&mut self, buffer: &mut [u8]) -> io::Result<usize> {
-        while self.ready.len() < buffer.len().min(1 << 12) {
-            let mut pair = [0; 2];
-            match self.text.read_exact(&mut pair) {
-                Err(error) if error.kind() == io::ErrorKind::UnexpectedEof => break,
-                result => result?,
-            }
-            // Surrogate pairs do not matter here.
-            let character =
-                char::from_u32((self.unit)(pair).into()).unwrap_or(char::REPLACEMENT_CHARACTER);
-            self.ready.extend(character.encode_utf8(&mut [0; 4]).bytes());
-        }
-        self.ready.read(buffer)
-    }
+/// A line without the escape sequences that colour it on a terminal.
+pub(crate) fn without_colours(line: &str) -> Cow<'_, str> {
+    static COLOUR: LazyLock<Option<Regex>> = LazyLock::new(|| Regex::new("\x1b\\[[0-9;]*m").ok());
+    COLOUR.as_ref().map_or(line.into(), |colour| colour.replace_all(line, ""))
 }
 
 #[cfg(test)]
@@ -351,16 +279,12 @@ mod tests {
             text.encode_utf16().flat_map(bytes).collect()
         };
         let (little, big) = (utf16(u16::to_le_bytes), utf16(u16::to_be_bytes));
-        let latin1 = b"\xe9;1\r\nx;2".to_vec();
         let marked = |mark: &[u8], text: &[u8]| [mark, text].concat();
         for bytes in [
             text.as_bytes().to_vec(),
             marked(b"\xef\xbb\xbf", text.as_bytes()),
             marked(b"\xff\xfe", &little),
             marked(b"\xfe\xff", &big),
-            little,
-            big,
-            latin1,
         ] {
             assert_eq!(lines(&bytes), [(1, "é;1".to_owned()), (2, "x;2".to_owned())], "{bytes:x?}");
         }
@@ -384,8 +308,8 @@ mod tests {
     #[test]
     fn lines_read_ahead_are_returned_again() {
         let mut lines = Lines::new(&b"a\nb\nc"[..]).unwrap();
-        assert_eq!(lines.ahead().unwrap()[..2], [(1, "a"), (2, "b")]);
-        assert_eq!(lines.ahead().unwrap().len(), 3);
+        assert_eq!(lines.ahead(10).unwrap()[..2], [(1, "a"), (2, "b")]);
+        assert_eq!(lines.ahead(10).unwrap().len(), 3);
         assert_eq!(lines.next().unwrap(), Some((1, "a")));
     }
 }

@@ -47,15 +47,15 @@ fn a_users_trace_becomes_a_report() {
     let output = accuracy(&arguments);
     assert!(output.status.success(), "{}", String::from_utf8_lossy(&output.stderr));
     let read = |name: &str| std::fs::read_to_string(out.join(name)).unwrap();
-    let (said, told) =
-        (String::from_utf8_lossy(&output.stderr), String::from_utf8_lossy(&output.stdout));
-    let wanted = "mine.csv: table (commas): `seq`, `send_ns` in ns, `recv_ns` in ns; 6,000 \
-                  heartbeats, one every 100 ms";
-    assert!(said.contains(wanted) && said.lines().count() == 1, "how it was read: {said}");
+    let told = String::from_utf8_lossy(&output.stdout);
+    let wanted = "Read from mine.csv:\n  line 2: at 0.000 s, number 0, arrived after 90.0 ms\n";
+    assert!(told.starts_with(wanted), "{told}");
+    let totals = "heartbeats: 6,000; senders: 1; none lost; lines skipped: 0";
+    assert!(told.contains(totals) && read("summary.md").contains(totals), "{told}");
     assert!(told.contains("For a cluster:\n    --threshold 2\n"), "{told}");
     let table = told.split("\n\n").nth(2).unwrap();
     assert!(table.starts_with("  detector ") && table.contains("→ φ 2 (advised)"), "{told}");
-    assert!(told.lines().count() < 36, "{told}");
+    assert!(told.lines().count() < 42, "{told}");
     let words = told.split_whitespace().collect::<Vec<_>>().join(" ");
     assert!(words.contains("6,000 heartbeats in 10.0 min"), "{told}");
 
@@ -111,11 +111,11 @@ fn the_report_is_written_when_nobody_reads_the_output() {
 }
 
 #[test]
-fn the_report_names_what_it_has_not_used_of_a_file() {
+fn a_refusal_ends_with_a_command_that_works_once_it_is_completed() {
     let directory = tempfile::tempdir().unwrap();
     let row = |at: u32| {
         let status = if at.is_multiple_of(50) { 503 } else { 200 };
-        format!("{},{status},{},7\n", 1_760_000_000 + at, 20 + at % 7)
+        format!("{},{status},{},{}\n", 1_760_000_000 + at, 20 + at % 7, at % 3)
     };
     let table =
         format!("timestamp,status,latency_ms,jitter\n{}", (0..200).map(row).collect::<String>());
@@ -123,20 +123,42 @@ fn the_report_names_what_it_has_not_used_of_a_file() {
         std::fs::create_dir(directory.path().join(folder)).unwrap();
         std::fs::write(directory.path().join(folder).join("ping.csv"), &table).unwrap();
     }
+    let mut arguments = "--trace east/ping.csv --trace west/ping.csv --detectors fixed".to_owned();
+    let run = |arguments: &str| {
+        let mut command = Command::new(env!("CARGO_BIN_EXE_accuracy"));
+        command.args(arguments.split(' ')).current_dir(&directory).output().unwrap()
+    };
+    for (shown, blank, answer) in [
+        ("4 jitter: `0`, `1`, `2`", ",ROLE=COLUMN", ""),
+        ("`status` has values such as `503`, `200`", "VALUE,VALUE", "200"),
+    ] {
+        let said = String::from_utf8(run(&arguments).stderr).unwrap();
+        assert!(said.contains(shown), "{said}");
+        let command = said.trim_end().lines().last().unwrap();
+        arguments =
+            command[command.find("--trace").unwrap()..].replace(blank, answer).replace('\'', "");
+    }
+    let output = run(&arguments);
+    assert!(output.status.success(), "{output:?}");
+    let told = summary(directory.path());
+    assert!(told.contains("## east/ping") && told.contains("; 4 lost;"), "{output:?}");
+}
+
+#[cfg(unix)]
+#[test]
+fn a_file_name_stays_text() {
+    let directory = tempfile::tempdir().unwrap();
+    let name = "a\u{1b}[2J\n# <b>.csv";
+    write_trace(&directory.path().join(name));
     let output = Command::new(env!("CARGO_BIN_EXE_accuracy"))
-        .args(["--trace", "east/ping.csv", "--trace", "west/ping.csv", "--detectors", "fixed"])
+        .args(["--quick", "--trace", name, "--detectors", "fixed"])
         .current_dir(&directory)
         .output()
         .unwrap();
-    let told = summary(directory.path()).replace('\n', " ");
-    for wanted in [
-        "## east/ping",
-        "'200', read as replies: 196",
-        "'503', read as replies: 4",
-        "columns not used: jitter",
-    ] {
-        assert!(told.contains(wanted), "{wanted}: {output:?}");
-    }
+    let written = summary(directory.path());
+    assert!(!output.stdout.contains(&0x1b) && !written.contains('\u{1b}'), "{output:?}");
+    let is_code = |line: &str| line.starts_with("    ") || line.contains('`');
+    assert!(written.lines().all(|line| is_code(line) || !line.contains("<b>")), "{written}");
 }
 
 #[test]

@@ -131,7 +131,7 @@ fn the_page_shows_what_a_setting_does() {
 fn the_log_of_a_server_gets_one_table_and_two_curves() {
     let directory = tempfile::tempdir().unwrap();
     let file = directory.path().join(format!("{NAME}.csv"));
-    let mut text = String::from("time,client\n");
+    let mut text = String::from("time_s,client\n");
     for ms in (0..200_000).step_by(5).filter(|ms| ms % 4_985 > 0) {
         text += &format!("{}.{:03},{}\n", ms / 1_000, ms % 1_000, ms % 2_000 / 5);
     }
@@ -139,9 +139,11 @@ fn the_log_of_a_server_gets_one_table_and_two_curves() {
     let (file, out) = (file.to_str().unwrap(), directory.path().to_str().unwrap());
     let output = accuracy(&["--trace", file, "--timeout-max", "15s", "--out", out]);
     let told = String::from_utf8_lossy(&output.stdout);
-    for wanted in
-        ["from 400 clients", "→ PeerSet, φ 4 (advised)", "timeout_max(Duration::from_secs(15))"]
-    {
+    for wanted in [
+        "from 400 clients",
+        "→ fixed timeout (advised)",
+        "let timeout = Duration::from_millis(4600);",
+    ] {
         assert!(told.contains(wanted), "{wanted}: {output:?}");
     }
 

@@ -4,7 +4,8 @@
 mod arrivals;
 mod gaps;
 mod order;
-mod resolution;
+mod plausibility;
+pub(crate) mod resolution;
 mod samples;
 mod send_times;
 mod steadiness;
@@ -14,8 +15,8 @@ use crate::error::{Fault, ParseError};
 use crate::hints::Hints;
 use crate::notes::Notes;
 use crate::number::{is_unix_time, median};
-use crate::readable::{grouped, quoted};
-use crate::records::{Contents, HEARTBEATS_MAX, HOSTS_MAX, Host, Numbers, Timing};
+use crate::readable::quoted;
+use crate::records::{Contents, HEARTBEATS_MAX, Host, Numbers, Timing};
 use crate::trace::{ARRIVALS_MIN, Calendar, Nature, Recording, Trace};
 
 /// A recording for each host that replied. There is at least one.
@@ -25,12 +26,11 @@ pub(crate) fn recordings(
     hints: &Hints,
 ) -> Result<Vec<Recording>, ParseError> {
     let mut hosts = std::mem::take(&mut contents.hosts);
-    if let Some(line) = hosts.get(HOSTS_MAX).map(|host| host.records[0].line) {
-        return Err(Fault::TooMany { what: "hosts", limit: HOSTS_MAX }.at(line));
+    if contents.format.is_declared {
+        plausibility::check_records(&hosts, &contents.format, hints)?;
     }
     steadiness::check(&hosts, &contents)?;
     find_rounds(&mut hosts);
-    let hosts_read = hosts.len();
     let has_several = hosts.len() > 1;
     let mut room = HEARTBEATS_MAX as u64;
     for host in &mut hosts {
@@ -68,13 +68,10 @@ pub(crate) fn recordings(
         }
         recordings.push(recording(host, name, notes, &contents, hints, &mut room)?);
     }
-    let lost: usize = recordings.iter().map(|recording| recording.trace.lost()).sum();
-    match contents.stated_losses {
-        Some((stated, line, found)) if stated != lost as u64 && recordings.len() == hosts_read => {
-            Err(Fault::TotalsDisagree { found, read: format!("{} lost", grouped(lost)) }.at(line))
-        }
-        _ => Ok(recordings),
+    if contents.format.is_declared {
+        plausibility::check_losses(&recordings, contents.last_line)?;
     }
+    Ok(recordings)
 }
 
 /// A logger that writes lines for the losses of one host would write them for the others too. So a

@@ -10,27 +10,6 @@ fn read(head: &str, count: u64, row: impl Fn(u64) -> String) -> Recording {
 }
 
 #[test]
-fn a_count_of_something_else_is_no_sequence_number() {
-    for name in ["slow_count", "req_count", "req_errors", "count"] {
-        let row = |at| format!("{},{},20.{}", 1_760_000_000 + at, at / 3, at % 7);
-        let trace = read(&format!("timestamp,{name},rtt_ms\n"), 300, row).trace;
-        assert_eq!((trace.rows.len(), trace.lost()), (300, 0), "{name}");
-    }
-}
-
-#[test]
-fn a_gap_in_numbered_probes_is_a_loss_whichever_worker_sends_them() {
-    for name in ["seq", "ping_no", "request_id"] {
-        let row = |at| {
-            let seq = if at < 150 { at } else { at + 20 };
-            format!("{},{seq},{},20.{}", 1_760_000_000 + seq, at % 3, at % 7)
-        };
-        let trace = read(&format!("timestamp,{name},worker_id,rtt_ms\n"), 300, row).trace;
-        assert_eq!((trace.rows.len(), trace.lost()), (320, 20), "{name}");
-    }
-}
-
-#[test]
 fn whole_seconds_on_lines_of_their_own_are_not_exact() {
     let run = |at| {
         format!(
@@ -57,8 +36,18 @@ fn a_french_duplicate_does_not_hide_the_last_outage() {
 }
 
 #[test]
-fn batches_suggest_no_interval() {
-    let row = |at| format!("{},20.{}", 1_760_000_000 + at / 4 * 60, at % 7);
-    let how = read("timestamp,rtt_ms\n", 400, row).how;
-    assert!(how.contains("the sender is irregular") && !how.contains("--interval"), "{how}");
+fn translated_messages_about_losses_are_understood() {
+    for loss in [
+        "encore aucune réponse pour icmp_seq=51",
+        "64 octets de 192.0.2.7 : icmp_seq=51 ttl=57 temps=20.1 ms (MAUVAISE SOMME DE CONTRÔLE !)",
+        "64 Bytes von 192.0.2.7: icmp_seq=51 ttl=57 Zeit=20.1 ms (FEHLERHAFTE PRÜFSUMME!)",
+    ] {
+        let line = |at| match at {
+            50 => loss.to_owned(),
+            100 => "100 paquets transmis, 99 reçus, temps 9900 ms".to_owned(),
+            _ => format!("64 octets de 192.0.2.7 : icmp_seq={} ttl=57 temps=20.1 ms", at + 1),
+        };
+        let trace = read("PING db (192.0.2.7) 56(84) octets de données.\n", 101, line).trace;
+        assert_eq!((trace.rows.len(), trace.lost()), (100, 1), "{loss}");
+    }
 }

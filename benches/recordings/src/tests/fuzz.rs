@@ -1,9 +1,12 @@
 //! Any file gives either a well-formed trace, or an error that is safe to print.
 
+use std::io::Cursor;
+
 use rand::rngs::Xoshiro256PlusPlus;
 use rand::{RngExt, SeedableRng};
 
-use super::{EPOCH_S, Hints, events, hints, hosts, logs, original, read_all, round_trips};
+use super::{EPOCH_S, Hints, declared, hints, hosts, logs, original, refusal, round_trips};
+use crate::{Loaded, formats, load};
 
 const PIECES: [&str; 24] = [
     "\n",
@@ -47,12 +50,9 @@ fn seeds() -> Vec<(String, Hints)> {
             .fold("seq,received\n".into(), |text, seq| format!("{text}{seq},{}\n", EPOCH_S + seq)),
     ];
     let logs = logs::forms().into_iter().map(|(text, _)| text);
-    let with_interval = logs
-        .chain(others)
-        .chain(events::forms())
-        .chain(hosts::forms())
-        .map(|text| (text, hints(1_000, None)));
-    with_interval.chain(round_trips::forms()).collect()
+    let with_interval =
+        logs.chain(others).chain(hosts::forms()).map(|text| (text, hints(1_000, None)));
+    with_interval.chain(round_trips::forms()).chain(declared::seeds()).collect()
 }
 
 fn damage(bytes: &mut Vec<u8>, random: &mut Xoshiro256PlusPlus) {
@@ -86,8 +86,12 @@ fn read_corrupt_files(rounds: usize) {
             damage(&mut bytes, &mut random);
         }
         let text = String::from_utf8_lossy(&bytes);
-        let said = match read_all(&bytes, hints) {
-            Ok(recordings) => {
+        let said = match formats::read(Cursor::new(bytes.clone()), hints)
+            .and_then(|it| load::loaded(it, "a".into(), hints))
+            .map_err(refusal)
+        {
+            Ok((Loaded::Clients(log), reading)) => log.how + &reading.first_rows.concat(),
+            Ok((Loaded::Hosts(recordings), _)) => {
                 read_well += 1;
                 for rows in recordings.iter().map(|one| &one.trace.rows) {
                     assert!(
@@ -103,7 +107,7 @@ fn read_corrupt_files(rounds: usize) {
             }
             Err((_, message)) => message,
         };
-        assert!(!said.contains(char::is_control), "{said:?}");
+        assert!(!said.contains(|c: char| c.is_control() && c != '\n'), "{said:?}");
     }
     assert!(
         (rounds / 10..rounds * 9 / 10).contains(&read_well),

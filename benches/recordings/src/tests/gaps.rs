@@ -3,7 +3,7 @@
 use super::logs::{START, reply};
 use super::{EPOCH_S, each_second, hints, read_all, timing};
 
-/// Thirty rows and three more ten minutes later. `@` is the time, and `#` counts the rows.
+/// Ninety rows and three more ten minutes later. `@` is the time, and `#` counts the rows.
 fn interrupted(header: &str, row: &str, fifth: &str) -> String {
     let line = |(n, second): (usize, u64)| {
         if n == 4 { fifth } else { row }
@@ -11,27 +11,26 @@ fn interrupted(header: &str, row: &str, fifth: &str) -> String {
             .replace('#', &n.to_string())
             + "\n"
     };
-    format!("{header}\n{}", (0..30).chain(630..633).enumerate().map(line).collect::<String>())
+    format!("{header}\n{}", (0..90).chain(690..693).enumerate().map(line).collect::<String>())
 }
 
 #[test]
 fn a_gap_is_left_out_only_if_nothing_was_sent() {
     for (header, row, fifth, length_s, remark) in [
-        ("time,rtt_ms", "@,5", "@,", 32, "left out as stops of the logger: 1"),
-        ("time,status", "@,up", "@,down", 32, "left out as stops of the logger: 1"),
-        ("seq,time,rtt_ms", "#,@,5", "#,@,5", 32, "left out as stops of the logger: 1"),
-        ("time,rtt_ms", "@,5", "@,5", 632, "count as outages"),
-        ("id,time,rtt_ms", "#,@,5", "#,@,5", 632, "count as outages"),
-        ("", "@ heartbeat", "@ heartbeat", 632, "count as outages"),
-        ("", "@ heartbeat seq=#", "", 632, "pauses of the sender, which count as silences"),
-        ("seq,sent,received", "#,@,@", "#,@,", 632, "pauses of the sender, which count as"),
+        ("time,rtt_ms", "@,5", "@,", 92, "left out as stops of the logger: 1"),
+        ("time,status", "@,up", "@,down", 92, "left out as stops of the logger: 1"),
+        ("seq,time,rtt_ms", "#,@,5", "#,@,5", 92, "left out as stops of the logger: 1"),
+        ("time,rtt_ms", "@,5", "@,5", 692, "count as outages"),
+        ("time", "@", "@", 692, "count as outages"),
+        ("time,seq", "@,#", "", 692, "pauses of the sender, which count as silences"),
+        ("seq,sent,received", "#,@,@", "#,@,", 692, "pauses of the sender, which count as"),
     ] {
         let all =
             read_all(interrupted(header, row, fifth).as_bytes(), &hints(1_000, None)).unwrap();
         let (how, last_ns) = (&all[0].how, all[0].trace.rows.last().unwrap().sent_ns);
         assert_eq!(last_ns, length_s * 1_000_000_000, "{how}");
-        assert!(how.contains(remark) && how.contains("10.0 min before line 32"), "{how}");
-        assert_eq!(all[0].calendar.as_ref().unwrap().date(last_ns), "2026-03-01T12:10:32Z");
+        assert!(how.contains(remark) && how.contains("10.0 min before line 92"), "{how}");
+        assert_eq!(all[0].calendar.as_ref().unwrap().date(last_ns), "2026-03-01T12:11:32Z");
     }
 }
 

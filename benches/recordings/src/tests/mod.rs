@@ -1,15 +1,13 @@
 //! One small recording, in all the formats in which users, programs and spreadsheets save such
 //! files. Each format must give the same trace, or be rejected with the line and what to do.
 
-mod clients;
 mod counts;
-mod events;
+mod declared;
 mod fuzz;
 mod gaps;
 mod hosts;
 mod logs;
 mod misread;
-mod options;
 mod round_trips;
 mod servers;
 mod tcpdump;
@@ -84,7 +82,31 @@ fn refusal(error: ParseError) -> (u64, String) {
 
 /// Hints of an interval in milliseconds, or none for 0, and of a unit.
 fn hints(interval_ms: u64, unit: Option<Unit>) -> Hints {
-    Hints { interval: (interval_ms > 0).then(|| Duration::from_millis(interval_ms)), unit }
+    Hints {
+        interval: (interval_ms > 0).then(|| Duration::from_millis(interval_ms)),
+        unit,
+        ..Hints::default()
+    }
+}
+
+/// Hints as they are written on the command line, with ` --` before each option.
+fn options(text: &str) -> Hints {
+    let mut hints = Hints::default();
+    for option in format!(" {text}").split(" --").filter(|option| !option.trim().is_empty()) {
+        let (name, value) = option.split_once(' ').unwrap_or((option, ""));
+        let list = || value.split(',').map(str::to_owned).collect();
+        match name {
+            "interval-ms" => hints.interval = Some(Duration::from_millis(value.parse().unwrap())),
+            "unit" => hints.unit = Some(value.parse().unwrap()),
+            "columns" => hints.columns = Some(value.parse().unwrap()),
+            "pattern" => hints.pattern = Some(value.parse().unwrap()),
+            "ok" => hints.ok = list(),
+            "lost" => hints.lost = list(),
+            "clients" => hints.clients = true,
+            _ => panic!("unknown option {name}"),
+        }
+    }
+    hints
 }
 
 /// For each heartbeat, the send time since the first and the delay, in microseconds.
@@ -151,9 +173,8 @@ fn every_ordinary_form_of_a_table_reads_the_same() {
         ("a line for Excel", above("sep=,")),
         ("a comment as a header", header("# seq,send_ns,recv_ns")),
         ("capitals", header("SEQ,SEND_NS,RECV_NS")),
-        ("words", header("Sequence number,Sent (ns),Received (ns)")),
+        ("words", header("Sequence,Sent (ns),Received (ns)")),
         ("spaces in the header", header("seq ,send_ns ,recv_ns ")),
-        ("units below", header("seq,sent,received\n-,ns,ns")),
         ("quotes", each_line(&quoted)),
         ("spaces after commas", text.replace(',', ", ")),
         ("columns in another order", each_line(&reversed)),
@@ -162,7 +183,7 @@ fn every_ordinary_form_of_a_table_reads_the_same() {
         ("semicolons", text.replace(',', ";")),
         ("tabs", text.replace(',', "\t")),
         ("bars", each_line(&|line| format!("| {} |", line.replace(',', " | ")))),
-        ("spaces", text.replace(',', " ")),
+        ("spaces", text.replace(",\n", ",-\n").replace(',', "  ")),
         ("lost as NaN", text.replace(",\n", ",NaN\n")),
         ("no numbers", each_line(&|line| line.split_once(',').unwrap().1.into())),
         (
@@ -184,7 +205,7 @@ fn every_ordinary_form_of_a_table_reads_the_same() {
             "decimal commas",
             semicolons(
                 &|us| format!("{}~{:06}", us / 1_000_000, us % 1_000_000),
-                "no,tx [s],rx [s]",
+                "seq,sent [s],received [s]",
             ),
         ),
         (
@@ -201,7 +222,7 @@ fn every_ordinary_form_of_a_table_reads_the_same() {
         ("dates", table("seq,sent,received", |us| format!("2026-03-01T{}Z", of_day(us)))),
         (
             "dates with a space",
-            table("seq,sent at,received at", |us| format!("2026-03-01 {}+01:00", of_day(us))),
+            table("seq,sent,received", |us| format!("2026-03-01 {}+01:00", of_day(us))),
         ),
         ("a spreadsheet's numbers", {
             let row = |(seq, sent, received): (u64, u64, Option<u64>)| {
@@ -213,7 +234,7 @@ fn every_ordinary_form_of_a_table_reads_the_same() {
                     received.map(date).unwrap_or_default()
                 )
             };
-            format!("Nr;Sent;Received\n{}", recording().map(row).collect::<String>())
+            format!("Seq;Sent;Received\n{}", recording().map(row).collect::<String>())
         }),
     ];
     for (form, text) in forms {
@@ -326,7 +347,7 @@ fn arrivals_alone_need_an_interval() {
         let arrivals = recording().filter_map(|(_, _, received)| Some(format!("{}\n", received?)));
         format!("{above}{}", arrivals.collect::<String>())
     };
-    let hints = Hints { interval: Some(Duration::from_millis(100)), unit: Some(Unit::Us) };
+    let hints = hints(100, Some(Unit::Us));
     for above in ["", "time\n", "My link\n\narrival (us)\n"] {
         let (found, how) = read(lines(above).as_bytes(), &hints).unwrap();
         assert_eq!(found.len(), rows().len(), "{how}");
@@ -337,17 +358,15 @@ fn arrivals_alone_need_an_interval() {
     }
     let arrivals =
         recording().filter_map(|(seq, _, received)| Some(format!("{seq};{}\n", received?)));
-    let numbered = format!("Nr;Time (µs)\n{}", arrivals.collect::<String>());
+    let numbered = format!("Seq;Time (µs)\n{}", arrivals.collect::<String>());
     assert_eq!(read(numbered.as_bytes(), &hints).unwrap().0.len(), rows().len());
     let refused = |hints: Hints| read(lines("arrival\n").as_bytes(), &hints).unwrap_err();
-    assert!(refused(Hints { interval: None, ..hints }).1.contains("sent with --interval"));
-    assert!(refused(Hints { unit: None, ..hints }).1.contains("give --unit ns, us, ms or s"));
-    let wrong = Hints { interval: Some(Duration::from_secs(1)), ..hints };
+    assert!(refused(Hints { interval: None, ..hints.clone() }).1.contains("sent with --interval"));
     assert!(
-        refused(wrong).1.contains("every 101 ms, and not every 1.00 s"),
-        "{}",
-        refused(wrong).1
+        refused(Hints { unit: None, ..hints.clone() }).1.contains("give --unit ns, us, ms or s")
     );
+    let (_, said) = refused(Hints { interval: Some(Duration::from_secs(1)), ..hints });
+    assert!(said.contains("every 101 ms, and not every 1.00 s"), "{said}");
 }
 
 #[test]
@@ -363,14 +382,11 @@ fn ambiguous_input_is_rejected_with_its_line() {
         (third("1,100000000,5,7"), 3, "4 columns; each row must have 3"),
         (third("x,100000000,5"), 3, "seq is `x`; write a whole number of heartbeats"),
         (third("1.5,100000000,5"), 3, "seq is `1.5`; write a whole number"),
-        (third("1,100000000,inf"), 3, "recv_ns is `inf`; write a whole number of nanoseconds"),
+        (third("1,100000000,soon"), 3, "recv_ns is `soon`; write a time"),
+        (third("1,100000000,0"), 3, "recv_ns is `0`; write a time of arrival, or give --lost 0"),
         (third("#DIV/0!,100000000,5"), 3, "seq is `#DIV/0!`; write a whole number"),
-        (third("1,,110000000"), 3, "send_ns is ``; write a whole number of nanoseconds"),
-        (
-            third("1,１00000000,5"),
-            3,
-            "send_ns is `１00000000`; write a whole number of nanoseconds",
-        ),
+        (third("1,,110000000"), 3, "send_ns is ``; write a time"),
+        (third("1,１00000000,5"), 3, "send_ns is `１00000000`; write a time"),
         (third("0,100000000,110000000"), 3, "number 0 is there twice, sent at different times"),
         (third("1,0,110000000"), 3, "heartbeat 1 was sent at the same time as heartbeat 0"),
         (third("1,300000000,310000000"), 4, "heartbeat 2 was sent 100 ms before heartbeat 1"),
@@ -387,15 +403,11 @@ fn ambiguous_input_is_rejected_with_its_line() {
         (
             text.lines().skip(1).collect::<Vec<_>>().join("\n"),
             1,
-            "the table begins with `0,0,10000000`; write the names",
+            "the meaning of `column 1`, `column 2`, `column 3` is not known",
         ),
-        (
-            "colour,size\n1,2\n".into(),
-            1,
-            "`colour,size` begins no known log, and no table with a column named for round trips",
-        ),
-        ("seq,send_ns\n0,5\n1,10\n".into(), 1, "`seq,send_ns` begins no known log"),
-        ("0,5\n1,10\n".into(), 1, "the table begins with `0,5`"),
+        ("colour,size\n1,2\n".into(), 1, "1 colour: `1`\n   2 size: `2`"),
+        ("seq,send_ns\n0,5\n1,10\n".into(), 1, "do not say how to read the table"),
+        ("0,5\n1,10\n".into(), 1, "2 : `5`, `10`"),
         (
             "seq,sent,received\n0,01/02/2026 12:00:00,\n".into(),
             2,
@@ -463,7 +475,7 @@ fn a_table_of_times_keeps_all_its_losses() {
         "seq,send_ms,recv_ms\n1,0,5\n3,2000,2005\n4,3000,3005\n5,4000,\n",
         "seq,send_ms,recv_ms\n1,0,5\n2,1000,-1\n3,2000,2005\n4,3000,3005\n5,4000,0\n",
     ] {
-        assert_eq!(timing(text, &hints(0, None)).0, wanted, "{text}");
+        assert_eq!(timing(text, &options("--lost 0")).0, wanted, "{text}");
     }
     for text in [
         "seq,recv_ms\n1,\n2,1005\n4,3005\n5,4005\n6,\n7,\n",
@@ -482,52 +494,6 @@ fn only_the_last_line_may_be_incomplete() {
     assert_refused(text, &hints(0, None), 3, r"send_ms is `x\u{1b}[2J`");
     let (_, how) = timing("My link\nseq,send_ms,recv_ms\n0,0,5\n1,10,15\n2,2", &hints(0, None));
     assert!(how.ends_with("; lines skipped: 2, first line 1, `My link`"), "{how}");
-}
-
-#[test]
-fn other_formats_are_refused_with_the_table_to_convert_them_to() {
-    for (text, cause) in [
-        ("{\n\"rtt\": 5,\n\"seq\": 1\n}\n", "this is JSON"),
-        ("No.,Time,Info\n1,0.5,Echo (ping) reply seq=1/256 ttl=57\n", "from Wireshark"),
-        ("Time,db-2\n12:00:00,5 ms\n12:00:01,6 ms\n", "no table with a column named for"),
-        ("12:00:00 user logged in\n12:00:01 user logged in\n", "begins no known log"),
-        ("12:00:00 up\n12:10:00 down\n12:10:09 up\n15:00:00 down\n", "a list of the changes"),
-    ] {
-        assert_refused(text, &hints(1_000, None), 1, cause);
-        assert_refused(text, &hints(1_000, None), 1, "with the header timestamp,rtt_ms");
-    }
-    let text = "time,ttl,rtt\n12:00:00,ttl=58,time=5\n";
-    assert_refused(text, &hints(0, None), 2, "rtt is `time=5`; write a round-trip time");
-}
-
-#[test]
-fn totals_are_skipped_only_below_a_table() {
-    let given = hints(1_000, None);
-    for rows in [
-        "seq,send_ms,recv_ms\n0,0,5\n1,1000,1006\n2,2000,2005\n",
-        "time_s,rtt_ms\n0,5\n1,6\n2,5\n",
-        "rtt_ms\n5\n6\n5\n",
-    ] {
-        let text = format!("{rows}Lost: 0\nMean,5.3\n");
-        let (found, how) = timing(&text, &given);
-        assert_eq!(found, each_second(&[5, 6, 5]));
-        assert!(how.ends_with("lines skipped: 2, first line 5, `Lost: 0`"), "{how}");
-        assert_refused(&(text + rows.lines().last().unwrap()), &given, 5, "`Lost: 0`");
-    }
-}
-
-#[test]
-fn unused_columns_and_unknown_outcomes_are_reported() {
-    for (text, remark) in [
-        ("seq,send_ms,recv_ms,crc\n0,0,5,a\n1,10,15,b\n", "columns not used: crc"),
-        ("seq rtt_ms note\n0 5 a\n1 6 deferred\n", "names a failure: 1, first line 3"),
-        ("1772366400,5ms,a\n1772366401,6ms,b\n", "columns not used: column 3"),
-        ("seq,rtt_ms,status\n0,5,503\n1,6,503\n", "outcome `503`, read as replies: 2"),
-        ("seq,rtt_ms\n0,5\n1,deferred\n", "read as a loss: 1, first line 3"),
-    ] {
-        let (_, how) = timing(text, &hints(1_000, None));
-        assert!(how.contains(remark), "{how}");
-    }
 }
 
 #[test]

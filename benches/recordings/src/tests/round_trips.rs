@@ -1,6 +1,6 @@
 //! Tables of round trips.
 
-use super::{EPOCH_S, Hints, Unit, assert_refused, each_second, hints, timing};
+use super::{EPOCH_S, Hints, assert_refused, each_second, hints, options, timing};
 
 const RTTS_MS: [u64; 10] = [20, 35, 0, 21, 48, 22, 30, 24, 29, 0];
 
@@ -20,71 +20,62 @@ fn table(header: &str, reply: &str, loss: &str) -> String {
 
 /// Each form, and the hints that it needs.
 pub(super) fn forms() -> Vec<(String, Hints)> {
-    let (none, ms) = (hints(0, None), hints(0, Some(Unit::Ms)));
-    let (interval, both) = (hints(1_000, None), hints(1_000, Some(Unit::Ms)));
-    let mut forms = vec![
-        (table("timestamp,seq,rtt_ms", "{unix}.5,{n},{ms}", "{unix}.5,{n},"), none),
+    let forms = [
+        ("timestamp,seq,rtt_ms", "{unix}.5,{n},{ms}", "{unix}.5,{n},", ""),
+        ("timestamp,status,latency_ms", "{unix},ok,{ms}", "{unix},timeout,4000", ""),
+        ("time,success,RTT (ms)", "12:00:{s},True,{ms}", "12:00:{s},False,1000", ""),
+        ("time,Latency (ms),bytes", "{unix},{ms},32", "{unix},,32", ""),
+        ("timestamp,rtt", "{unix},{ms}.0", "{unix},", "--unit ms"),
         (
-            table(
-                "id,timestamp,status,latency_ms",
-                "{n},{unix},ok,{ms}",
-                "{n},{unix},timeout,4000",
-            ),
-            none,
-        ),
-        (table("time,success,ping (ms)", "12:00:{s},True,{ms}", "12:00:{s},False,1000"), none),
-        (table("timestamp,relative,rtt", "{unix}.0{ms},{s}.0{ms},{ms}.0", "{unix}.0,{s}.0,"), ms),
-        (
-            table(
-                "Ping log,,\nDate,Time,Latency",
-                "01/03/2026,12:00:{s},{ms} ms",
-                "01/03/2026,12:00:{s},Request timed out",
-            ),
-            none,
+            "Ping log,,\nDate,Time,Latency",
+            "01/03/2026,12:00:{s},{ms} ms",
+            "01/03/2026,12:00:{s},Timed out",
+            "--lost timed out",
         ),
         (
-            table(
-                "Zeit;Host;Latenz [ms]",
-                "1.3.2026 12:00:{s};db;{ms},0",
-                "1.3.2026 12:00:{s};db;",
-            ),
-            none,
+            "Zeit;Host;Latenz [ms]",
+            "1.3.2026 12:00:{s};db;{ms},0",
+            "1.3.2026 12:00:{s};db;",
+            "--columns time=Zeit,rtt=latenz_ms",
         ),
-        (table("# time_s RTT (ms)", "{s} {ms}", "{s}"), none),
-        (table("send_time_ms\trtt_us", "{unix}000\t{ms}000", "{unix}000\t-1"), none),
-        (table("time,rtt\ns,s", "{s},0.0{ms}", "{s},nan"), none),
-        (table("time,rtt", "{s}000,{ms}", "{s}000,"), both),
-        (table("icmp_seq,ttl,time", "{n},57,{ms}", "{n},,"), both),
-        (table("timestamp,min_rtt_ms,avg_rtt_ms", "{unix},1,{ms}", "{unix},,"), none),
-        (table("time,Ping (ms),bytes", "{unix},{ms},32", "{unix},,32"), none),
-        (table("", "{unix},{ms}", "{unix},"), ms),
+        ("# time_s rtt_ms", "{s} {ms}", "{s}", ""),
+        ("send_ms\trtt_us", "{unix}000\t{ms}000", "{unix}000\t-1", ""),
+        ("time,rtt", "{s}000,0.0{ms}", "{s}000,", "--columns time_ms=time,rtt_s=rtt"),
         (
-            table(
-                "",
-                "2026-03-01T12:00:{s}Z,192.0.2.7,{ms}",
-                "2026-03-01T12:00:{s}Z,192.0.2.7,None",
-            ),
-            ms,
+            "icmp_seq,ttl,time",
+            "{n},57,{ms}",
+            "{n},,",
+            "--columns seq=icmp_seq,rtt_ms=time --interval-ms 1000",
         ),
+        ("", "{unix},192.0.2.7,{ms}", "{unix},192.0.2.7,None", "--columns time=1,rtt=3 --unit ms"),
         (
-            table(
-                "Room 9 at 11:59:59",
-                "Sun Mar 1 12:00:{s} 2026\t{ms}",
-                "Sun Mar 1 12:00:{s} 2026\tNone",
-            ),
-            ms,
+            "Room 9 at 11:59:59",
+            "Sun Mar 1 12:00:{s} 2026\t{ms}",
+            "Sun Mar 1 12:00:{s} 2026\tNone",
+            "--columns time=1,rtt_ms=2",
         ),
-        (table("", "{n} {ms}", "{n} -1"), both),
-        (table("", "{ms}", "timeout"), both),
-        (table("rtt_ms", "{ms},0", "-"), interval),
-        (table("", "{ms}ms", "0ms"), interval),
+        ("", "{ms}", "timeout", "--unit ms --interval-ms 1000"),
+        ("rtt_ms", "{ms},0", "-", "--interval-ms 1000"),
+        ("", "{ms}ms", "0ms", "--interval-ms 1000 --lost 0"),
+        (
+            "",
+            "Mar 1 12:00:{s} app: took {ms} ms",
+            "Mar 1 12:00:{s} app: failed",
+            r"--pattern app: (took (?<rtt>.*)|failed)",
+        ),
     ];
-    for loss in ["", "timeout", "NaN", "-1", "0", "N/A", "lost", "*", "inf"] {
-        forms.push((table("Timestamp,RTT (ms)", "{unix},{ms}", &format!("{{unix}},{loss}")), none));
+    let mut forms = Vec::from(
+        forms.map(|(header, reply, loss, given)| (table(header, reply, loss), options(given))),
+    );
+    for loss in ["", "timeout", "NaN", "-1", "N/A", "lost", "*", "inf"] {
+        forms.push((
+            table("Timestamp,RTT (ms)", "{unix},{ms}", &format!("{{unix}},{loss}")),
+            options(""),
+        ));
     }
     let newest_first: Vec<String> =
         table("", "{unix},{ms}", "{unix},").lines().rev().map(str::to_owned).collect();
-    forms.push((format!("time,rtt_ms\n{}", newest_first.join("\n")), none));
+    forms.push((format!("time,rtt_ms\n{}", newest_first.join("\n")), options("")));
     forms
 }
 
@@ -133,46 +124,40 @@ fn numbers_may_wrap_and_begin_again() {
 fn doubtful_values_are_reported() {
     let (_, how) = timing(table("rtt_ms", "{ms}", ""), &hints(1_000, None));
     assert!(how.contains("not losses (write `timeout` for one): 1"), "{how}");
-    let (found, how) = timing("rtt_ms\n0\n1\n0\n2\n", &hints(1_000, None));
-    assert!(found[0].1 == Some(0) && how.contains("read as replies within 1 ms: 2"), "{how}");
-    let (_, how) = timing(table("rtt_ms", "{ms}", "4000"), &hints(1_000, None));
-    assert!(how.contains("round trips of exactly 4.00 s: 2, read as replies"), "{how}");
+    assert_eq!(timing("rtt_ms\n0\n1\n0\n2\n", &hints(1_000, None)).0[0].1, Some(0));
 }
 
 #[test]
 fn a_refusal_names_the_cause() {
-    let (none, ms) = (hints(0, None), hints(0, Some(Unit::Ms)));
-    for (text, hints, line, complaint) in [
+    for (header, reply, loss, given, line, complaint) in [
+        ("time,rtt", "{unix},{ms}", "", "", 2, "rtt is `20`, in no unit that its name says"),
+        ("rtt_ms", "{ms}", "", "", 2, "`20` has a round trip, but no timestamp"),
+        ("time,rtt", "{s},{ms}", "", "--unit ms", 2, "neither `time` nor `rtt` states its unit"),
+        ("time,rtt_ms", "{unix},{ms}", "", "--unit us", 2, "--unit cannot be used"),
+        ("time,rtt_ms", "{unix},{ms}", "", "--ok 200", 2, "nothing has the role `status`"),
         (
-            table("time,rtt", "{unix},{ms}", ""),
-            none,
-            2,
-            "rtt is `20`, a round trip without a unit; give --unit",
-        ),
-        (table("rtt_ms", "{ms}", ""), none, 2, "`20` has a round trip, but no timestamp"),
-        (table("time,rtt", "{s},{ms}", ""), ms, 2, "time is `00`, a time in no stated unit"),
-        (
-            table("time,rtt", "{unix},{ms}", "{unix},soon"),
-            ms,
+            "time,rtt_ms",
+            "{unix},{ms}",
+            "{unix},soon",
+            "",
             4,
-            "rtt is `soon`; write a round-trip time",
+            "rtt_ms is `soon`; write a round trip",
         ),
-        (table("time,rtt", "{unix},{ms}", "{unix},1,2"), ms, 4, "but this is `1772366402,1,2`"),
-        (table("time,host,rtt", "{unix},db,{ms}", "{unix},web,5"), ms, 4, "about `web`"),
+        ("time,rtt_ms", "{unix},{ms}", "{unix},0", "", 4, "2 round trips are exactly 0 ms"),
+        ("time,rtt_ms", "{unix},{ms}", "{unix},1,2", "", 4, "but this is `1772366402,1,2`"),
+        ("time,host,rtt_ms", "{unix},db,{ms}", "{unix},web,5", "", 4, "about `web`"),
+        ("time,rtt_ms", "13:00:{s},{ms}", "12:00:{s},", "", 4, "the time goes back by 60.0 min"),
+        ("time,rtt_ms", "{unix},{ms}", "", "--interval-ms 100", 10, "and not every 100 ms"),
+        ("seq,timestamp,x", "{n},{unix},{ms}", "{n},{unix},", "", 1, "the meaning of `x` is not"),
         (
-            table("time,rtt", "13:00:{s},{ms}", "12:00:{s},"),
-            ms,
-            4,
-            "the time goes back by 60.0 min",
-        ),
-        (table("time,rtt_ms", "{unix},{ms}", ""), hints(100, None), 10, "and not every 100 ms"),
-        (
-            table("seq,timestamp,x", "{n},{unix},{ms}", "{n},{unix},"),
-            hints(1_000, None),
-            4,
-            "name it rtt_ms",
+            "time,rtt_ms",
+            "{unix},{ms}",
+            "",
+            "--columns time=ts",
+            1,
+            "no column, or more than one, is `ts`",
         ),
     ] {
-        assert_refused(&text, &hints, line, complaint);
+        assert_refused(&table(header, reply, loss), &options(given), line, complaint);
     }
 }

@@ -16,7 +16,8 @@ use crate::accuracy::{ours, sweep};
 
 /// The highest threshold that `gossip` accepts.
 const THRESHOLD_MAX: f64 = 100.0;
-/// The learnt limit is not fitted to the recording, so it is advised even if it is this much slower.
+/// The learnt limit is not fitted to the recording, so it is advised even if it is this much
+/// slower.
 const SLOWER_MAX: f64 = 1.1;
 
 /// What the user asks for.
@@ -24,6 +25,8 @@ const SLOWER_MAX: f64 = 1.1;
 pub struct Question {
     /// The accepted rate of false suspicions.
     pub budget: Option<Budget>,
+    /// The shortest timeout, for the clients of a server.
+    pub timeout_min: Option<Duration>,
     /// The longest timeout. It must be above the [interval](Self::interval_for).
     pub timeout_max: Option<Duration>,
     /// The intended heartbeat interval.

@@ -9,7 +9,7 @@ use recordings::ClientLog;
 
 use super::doubts::{self, OtherIntervals};
 use super::replay::{End, Score, Server};
-use crate::accuracy::answer::advice::is_close;
+use super::verdict::{Verdict, Winner};
 use crate::accuracy::answer::budget::Budget;
 use crate::accuracy::answer::settings::{Settings, round_up};
 use crate::accuracy::answer::{Basis, Question};
@@ -23,6 +23,8 @@ const USUAL_THRESHOLD: f64 = 4.0;
 const TIMEOUT_INTERVALS: [f64; 6] = [1.5, 2.5, 3.5, 5.0, 10.0, 20.0];
 /// One part in so many of the heartbeats is the warm-up.
 const WARM_UP_ONE_IN: usize = 5;
+/// The default longest timeout is no longer than this, unless that is less than five intervals.
+const TIMEOUT_MAX_USUAL: Duration = Duration::from_secs(120);
 
 /// What a detector did with one setting.
 #[derive(Debug, Clone, Copy, PartialEq)]
@@ -52,6 +54,8 @@ pub struct Answer {
     pub disconnects: bool,
     /// The advised settings. All thresholds have their interval and their longest timeout.
     pub settings: Settings,
+    /// Their shortest timeout, if the user has given one.
+    pub timeout_min: Option<Duration>,
     /// What they did.
     pub advised: Score,
     /// Where their threshold comes from.
@@ -60,8 +64,8 @@ pub struct Answer {
     pub allowed: Option<f64>,
     /// The thresholds and the fixed timeouts, sorted by their mean timeouts.
     pub rows: Vec<Row>,
-    /// The shortest fixed timeout that is as accurate as the advice. It has a row.
-    pub best_fixed: Score,
+    /// Whether the set or a fixed timeout is faster. Both have their rows.
+    pub verdict: Verdict,
     /// How many silences after the warm-up are longer than every timeout.
     pub reconnections: usize,
     /// How many others were set aside, because most clients were silent together.
@@ -79,15 +83,19 @@ impl Answer {
     ///
     /// The log is too short, or the longest timeout is not above its interval.
     pub fn new(log: ClientLog, question: &Question, disconnects: bool) -> anyhow::Result<Self> {
-        let ClientLog { name, mut how, arrivals, intervals_ns } = log;
-        let name = name.replace(char::is_control, "\u{fffd}");
-        let found = nearest_round(intervals_ns[intervals_ns.len() / 2]).max(ours::INTERVAL_MIN);
-        let interval = question.interval.filter(|given| is_close(*given, found)).unwrap_or(found);
-        if let Some(given) = question.interval.filter(|given| *given != interval) {
-            how += &format!("; --interval {given:?} is not used, as the file shows another");
-        }
+        let ClientLog { name, how, arrivals, intervals_ns } = log;
+        let found = nearest_round(intervals_ns[intervals_ns.len() / 2]);
+        let interval = question.interval.unwrap_or(found).max(ours::INTERVAL_MIN);
+        let timeout_min = question.timeout_min;
         let mut settings = Settings::new(interval, USUAL_THRESHOLD);
-        settings.timeout_max = question.timeout_max.unwrap_or(settings.timeout_max);
+        let usual_max = settings.timeout_max.min(TIMEOUT_MAX_USUAL.max(5 * interval));
+        settings.timeout_max =
+            question.timeout_max.unwrap_or(usual_max.max(2 * timeout_min.unwrap_or_default()));
+        ensure!(
+            timeout_min.is_none_or(|min| interval < min && min <= settings.timeout_max),
+            "--timeout-min {:?}: give a time above the interval of {interval:?}, and up to --timeout-max",
+            timeout_min.unwrap_or_default()
+        );
         ensure!(
             settings.timeout_max > interval,
             "--timeout-max {:?}: the clients of {name} send only every {interval:?}; give a longer time",
@@ -119,7 +127,7 @@ impl Answer {
             settings.threshold = Budget::PerHeartbeat(allowed / judged).threshold(interval);
             basis = Basis::Calculated;
         }
-        let sets = replay_sets(&server, &settings, disconnects)?;
+        let sets = replay_sets(&server, &settings, timeout_min, disconnects)?;
         let calculated = sets.partition_point(|(threshold, _)| *threshold < settings.threshold);
         let keeps_budget = |(_, score): &&(f64, Score)| {
             allowed.is_none_or(|allowed| score.mistakes as f64 <= allowed.round())
@@ -130,9 +138,8 @@ impl Answer {
             (settings.threshold, basis) = (threshold, Basis::Raised);
         }
 
-        let best_fixed = round_up(server.best_fixed(advised.mistakes).max(interval));
-        let best_fixed = best_fixed.min(settings.timeout_max);
-        let mut rows = fixed_rows(&server, &settings, best_fixed);
+        let verdict = Verdict::new(&server, &sets, &settings, advised);
+        let mut rows = fixed_rows(&server, &settings, &verdict);
         rows.extend(
             sets.iter().map(|&(threshold, score)| Row { threshold: Some(threshold), score }),
         );
@@ -147,11 +154,12 @@ impl Answer {
             warm_up,
             disconnects,
             settings,
+            timeout_min,
             advised,
             basis,
             allowed,
             rows,
-            best_fixed: server.score_fixed(best_fixed),
+            verdict,
             reconnections: count(End::Reconnection),
             outages: count(End::Outage),
             cut_off: doubts::cut_off(&server, interval),
@@ -175,11 +183,11 @@ impl Answer {
 fn replay_sets(
     server: &Server,
     settings: &Settings,
+    timeout_min: Option<Duration>,
     disconnects: bool,
 ) -> anyhow::Result<Vec<(f64, Score)>> {
-    let config = Config::recommended(settings.interval)
-        .timeout_min(settings.timeout_min())
-        .timeout_max(settings.timeout_max);
+    let config = Config::recommended(settings.interval).timeout_max(settings.timeout_max);
+    let config = timeout_min.map_or(config, |min| config.timeout_min(min));
     let mut thresholds = [&THRESHOLDS[..], &[settings.threshold]].concat();
     thresholds.sort_by(f64::total_cmp);
     thresholds.dedup();
@@ -187,9 +195,13 @@ fn replay_sets(
     thresholds.into_par_iter().map(replay).collect()
 }
 
-fn fixed_rows(server: &Server, settings: &Settings, best: Duration) -> Vec<Row> {
+fn fixed_rows(server: &Server, settings: &Settings, verdict: &Verdict) -> Vec<Row> {
     let usual = TIMEOUT_INTERVALS.map(|count| round_up(settings.interval.mul_f64(count)));
+    let best = Duration::from_secs_f64(verdict.best_fixed.timeout);
     let mut timeouts = [&usual[..], &[best, settings.timeout_max]].concat();
+    if let Winner::Fixed(advised) = verdict.winner {
+        timeouts.push(advised);
+    }
     timeouts.retain(|timeout| *timeout <= settings.timeout_max);
     timeouts.sort();
     timeouts.dedup();

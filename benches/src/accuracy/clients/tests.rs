@@ -68,7 +68,7 @@ fn an_outage_is_the_same_with_a_local_client_and_costs_connections_only_with_a_s
 #[test]
 fn a_budget_and_a_longest_timeout_are_respected() {
     let budget = Some(Budget::PerSecond(60.0 / 3_600.0));
-    let question = Question { budget, timeout_max: Some(SECOND * 8), interval: None };
+    let question = Question { budget, timeout_max: Some(SECOND * 8), ..Question::default() };
     let answer = Answer::new(log(stalls), &question, false).unwrap();
     // 200 heartbeats a second, and one false suspicion a minute.
     assert_eq!((answer.settings.threshold, answer.basis), (4.1, Basis::Calculated));
@@ -99,4 +99,18 @@ fn clients_with_another_interval_are_noticed() {
     log.intervals_ns[180..].fill(5_000_000_000);
     let others = answer(log).other_intervals.unwrap();
     assert_eq!((others.share, others.typical), (0.1, SECOND * 5));
+}
+
+#[test]
+fn the_bounds_of_the_timeout_suit_a_long_interval_and_can_be_given() {
+    let each_minute = || {
+        let mut log = log(stalls);
+        log.arrivals.iter_mut().for_each(|arrival| arrival.at_ns *= 60);
+        log.intervals_ns.fill(60_000_000_000);
+        log
+    };
+    assert_eq!(answer(each_minute()).settings.timeout_max, SECOND * 300);
+    let question = Question { timeout_min: Some(SECOND * 200), ..Question::default() };
+    let answer = Answer::new(each_minute(), &question, false).unwrap();
+    assert!(answer.rows.iter().all(|row| row.threshold.is_none() || row.score.timeout >= 200.0));
 }

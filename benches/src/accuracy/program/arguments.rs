@@ -7,7 +7,7 @@ use clap::Parser;
 
 use crate::accuracy::answer::Question;
 use crate::accuracy::answer::budget::Budget;
-use crate::accuracy::trace::Unit;
+use crate::accuracy::trace::{Columns, Hints, Pattern, Unit};
 
 /// Heartbeats of each trace in a quick run.
 pub(super) const QUICK_ROWS: usize = 20_000;
@@ -28,30 +28,57 @@ pub struct Arguments {
     pub(super) traces: Vec<PathBuf>,
 
     /// Use this recording; may be repeated. It is a log of ping (best from `LC_ALL=C ping -n -D`,
-    /// or on macOS `ping -n --apple-time`) or fping, a ping as `tcpdump -tt` prints it, a table or
-    /// one column of round trips, a table of send and arrival times, or a server's log with a time
-    /// and a client in each line. May be gzipped
+    /// or on macOS `ping -n --apple-time`) or fping, a ping as `tcpdump -tt` prints it, a table, or
+    /// any log with --pattern. May be gzipped
     #[arg(long, value_name = "FILE")]
     pub(super) trace: Vec<PathBuf>,
 
+    /// The meaning of the columns of a table, as in time=ts,client=device_id. The roles are time,
+    /// sent, rtt, seq, host, client and status. Give a column by its name or its number, join two
+    /// with +, and add a unit as in rtt_ms. Other columns are ignored
+    #[arg(long, value_name = "ROLE=COLUMN,...", requires = "trace")]
+    columns: Option<Columns>,
+
+    /// A regular expression for the heartbeats in a log, with the same roles as named groups, as in
+    /// 'PINGREQ from (?<client>\S+)'. Without a group `time`, the line's first timestamp is used
+    #[arg(
+        long,
+        value_name = "REGEX",
+        requires = "trace",
+        conflicts_with = "columns",
+        allow_hyphen_values = true
+    )]
+    pattern: Option<Pattern>,
+
+    /// The values of `status` that count, such as 200,204. Any other row is a loss on a link, and
+    /// is skipped in the log of a server [default: plain words such as up and down]
+    #[arg(long, value_name = "LIST", value_delimiter = ',', requires = "trace")]
+    ok: Vec<String>,
+
+    /// The round trips that stand for a loss, such as 999ms, or `none` if a value that occurs
+    /// suspiciously often is a reply [default: an empty cell, a negative number, or a word such as
+    /// timeout]
+    #[arg(long, value_name = "LIST", value_delimiter = ',', requires = "trace")]
+    lost: Vec<String>,
+
     /// The senders in the --trace are the clients of one server. Replays them together through a
-    /// PeerSet, and compares that with fixed timeouts [default: if there are more than 256 senders,
-    /// or the file plainly lists ten or more clients]
+    /// PeerSet, and compares that with fixed timeouts [default: if the senders have the role
+    /// `client`]
     #[arg(long, requires = "trace")]
-    pub(super) clients: bool,
+    clients: bool,
 
     /// Like --clients, for a server that closes the connections of its suspects
     #[arg(long, requires = "trace")]
     pub(super) disconnects: bool,
 
-    /// How far apart the heartbeats of a --trace were sent, if the file does not show it, such as
-    /// 1s. The advice uses it if the file shows about the same
-    #[arg(long, value_name = "TIME", value_parser = interval)]
+    /// How far apart the heartbeats of a --trace were sent, such as 1s. It is needed if the file
+    /// does not show it. A file that contradicts it is refused
+    #[arg(long, value_name = "TIME", value_parser = interval, requires = "trace")]
     pub(super) interval: Option<Duration>,
 
     /// The unit of the round trips or times in a --trace that does not state it: ns, us, ms or s
-    #[arg(long, value_name = "UNIT")]
-    pub(super) unit: Option<Unit>,
+    #[arg(long, value_name = "UNIT", requires = "trace")]
+    unit: Option<Unit>,
 
     /// Compare only these detectors, by name, separated by commas. A name includes its tuned form.
     /// An unknown name prints the list [default: all]
@@ -70,9 +97,14 @@ pub struct Arguments {
 
     /// The longest timeout of the advised settings, such as 30s [default: for the detector, twice
     /// the longest silence, from 5 to 50 intervals and at least 5s; for a cluster, 5s; for the
-    /// clients of a server, 50 intervals]
+    /// clients of a server, 50 intervals or 2min, whichever is less, and at least 5 intervals]
     #[arg(long, value_name = "TIME", value_parser = timeout)]
     pub(super) timeout_max: Option<Duration>,
+
+    /// For the log of a server, the shortest timeout of the advised settings [default: 2.5
+    /// intervals]
+    #[arg(long, value_name = "TIME", value_parser = timeout, requires = "trace")]
+    pub(super) timeout_min: Option<Duration>,
 
     /// Seed for all random draws: scenarios, crash moments, confidence intervals. The same seed
     /// gives the same report
@@ -97,7 +129,25 @@ pub struct Arguments {
 
 impl Arguments {
     pub(super) fn question(&self) -> Question {
-        Question { budget: self.budget, timeout_max: self.timeout_max, interval: self.interval }
+        Question {
+            budget: self.budget,
+            timeout_min: self.timeout_min,
+            timeout_max: self.timeout_max,
+            interval: self.interval,
+        }
+    }
+
+    pub(super) fn hints(&self) -> Hints {
+        let trimmed = |values: &[String]| values.iter().map(|it| it.trim().to_owned()).collect();
+        Hints {
+            interval: self.interval,
+            unit: self.unit,
+            columns: self.columns.clone(),
+            pattern: self.pattern.clone(),
+            ok: trimmed(&self.ok),
+            lost: trimmed(&self.lost),
+            clients: self.clients || self.disconnects,
+        }
     }
 }
 

@@ -1,16 +1,20 @@
 //! Reads the recordings that the command line names.
 
-use std::io::{self, Write as _};
 use std::path::Path;
 use std::time::Duration;
 
-use anyhow::bail;
+use anyhow::{anyhow, bail, ensure};
+use recordings::readable::printable;
 
 use super::arguments::{Arguments, QUICK_ROWS};
 use crate::accuracy::answer::advice;
 use crate::accuracy::replay::Replay;
 use crate::accuracy::synthetic;
-use crate::accuracy::trace::{self, Calendar, ClientLog, Hints, Loaded, Recording, Senders, Trace};
+use crate::accuracy::trace::{
+    self, Calendar, ClientLog, Loaded, Reading, Recording, Trace, TraceError,
+};
+use crate::command_line::shell_word;
+use crate::number::seconds;
 
 /// A trace, and where it is from.
 pub(super) struct Source {
@@ -51,57 +55,92 @@ pub(super) enum Input {
 }
 
 /// Prepares the recordings of the hosts in a file.
-fn hosts(file: &Path, recordings: Vec<Recording>, arguments: &Arguments) -> Vec<Source> {
+fn hosts(
+    file: &Path,
+    recordings: Vec<Recording>,
+    arguments: &Arguments,
+) -> anyhow::Result<Vec<Source>> {
     let has_namesake =
         arguments.trace.iter().any(|other| other != file && other.file_name() == file.file_name());
     let mut sources = Vec::new();
     for recording in recordings {
-        let outline = recording.outline();
-        let Recording { mut trace, mut how, calendar, shows_losses, .. } = recording;
-        if let Some(given) = arguments.interval
-            && !advice::is_close(given, Duration::from_nanos(trace.interval_ns()))
-        {
-            how += &format!("; --interval {given:?} is not used, as the file shows another");
+        let Recording { mut trace, how, calendar, shows_losses, .. } = recording;
+        if let Some(given) = arguments.interval {
+            let found = Duration::from_nanos(trace.interval_ns());
+            ensure!(
+                advice::is_close(given, found),
+                "--interval {given:?}: {} has a heartbeat every {}; leave the option out, or check \
+                 how the file is read",
+                trace.name,
+                seconds(found.as_secs_f64())
+            );
         }
         if let Some(folder) = file.parent().and_then(Path::file_name).filter(|_| has_namesake) {
-            trace.name = format!("{}/{}", folder.to_string_lossy(), trace.name);
+            trace.name = format!("{}/{}", printable(&folder.to_string_lossy()), trace.name);
         }
-        say_how(file, &format!("{how}; {outline}"));
         sources.push(Source { trace, read_as: Some(how), calendar, shows_losses });
     }
-    sources
+    Ok(sources)
 }
 
-/// Says how a file was read. The report repeats this, so it does not matter if nobody reads it.
-pub(super) fn say_how(file: &Path, how: &str) {
-    let line = format!("{}: {how}", file.display());
-    let _ = writeln!(io::stderr(), "{}", line.replace(char::is_control, "\u{fffd}"));
+/// Says what was read from a file: a line with its name, and indented lines below it.
+fn described(file: &Path, loaded: &Loaded, Reading { first_rows, totals }: Reading) -> String {
+    let how = match loaded {
+        Loaded::Clients(log) => vec![log.how.clone()],
+        Loaded::Hosts(all) => {
+            all.iter().map(|it| format!("{}; {}", it.how, it.outline())).collect()
+        }
+    };
+    let name = printable(&file.file_name().unwrap_or_default().to_string_lossy());
+    let lines = first_rows.into_iter().chain([totals]).chain(how);
+    format!("Read from {name}:\n{}", String::from_iter(lines.map(|line| format!("  {line}\n"))))
 }
 
-pub(super) fn input(arguments: &Arguments) -> anyhow::Result<Input> {
+/// Adds to a refusal the command with which the file can be read.
+fn with_command(error: TraceError) -> anyhow::Error {
+    let Some(options) = error.options() else { return error.into() };
+    let option = options.split(' ').next().unwrap_or_default();
+    let mut words = std::env::args_os().map(|word| word.to_string_lossy().into_owned());
+    let mut command = Vec::new();
+    while let Some(word) = words.next() {
+        if word == option {
+            words.next();
+        } else if !word.starts_with(&format!("{option}=")) {
+            command.push(shell_word(&word));
+        }
+    }
+    anyhow!("{error}.\nComplete this command, and run it:\n  {} {options}", command.join(" "))
+}
+
+/// Returns what the arguments name, and a description of each file that `--trace` names.
+pub(super) fn input(arguments: &Arguments) -> anyhow::Result<(Input, String)> {
+    let mut read = String::new();
     let unnamed = |trace| Source { trace, read_as: None, calendar: None, shows_losses: true };
     let mut sources = Vec::new();
     for directory in &arguments.traces {
         sources.extend(trace::directory(directory)?.into_iter().map(unnamed));
     }
     for file in &arguments.trace {
-        let hints = Hints { interval: arguments.interval, unit: arguments.unit };
-        let are_clients = arguments.clients || arguments.disconnects;
-        let senders = if are_clients { Senders::Clients } else { Senders::Unknown };
-        match trace::load(file, &hints, senders)? {
-            Loaded::Hosts(recordings) => sources.extend(hosts(file, recordings, arguments)),
+        let (loaded, reading) = trace::load(file, &arguments.hints()).map_err(with_command)?;
+        read += &described(file, &loaded, reading);
+        match loaded {
+            Loaded::Hosts(recordings) => sources.extend(hosts(file, recordings, arguments)?),
             Loaded::Clients(_)
                 if arguments.trace.len() + arguments.traces.len() > 1 || arguments.asking =>
             {
                 bail!(
                     "{} is the log of a server with many clients, which gets a report of its own; give it \
                  without other recordings and without --asking",
-                    file.display()
+                    printable(&file.to_string_lossy())
                 )
             }
-            Loaded::Clients(log) => return Ok(Input::Server(log)),
+            Loaded::Clients(log) => return Ok((Input::Server(log), read)),
         }
     }
+    ensure!(
+        arguments.timeout_min.is_none(),
+        "--timeout-min is for the log of a server, and these are separate links; leave it out"
+    );
     if sources.is_empty() {
         sources.extend(trace::own().into_iter().map(unnamed));
     }
@@ -114,5 +153,5 @@ pub(super) fn input(arguments: &Arguments) -> anyhow::Result<Input> {
             source.trace.truncate(QUICK_ROWS);
         }
     }
-    Ok(Input::Links(sources))
+    Ok((Input::Links(sources), read))
 }

@@ -13,7 +13,7 @@ use rayon::prelude::*;
 
 pub use self::arguments::Arguments;
 use self::arguments::QUICK_ROWS;
-use self::input::{Input, Source, input, replay, say_how};
+use self::input::{Input, Source, input, replay};
 use super::answer::budget::Budget;
 use super::answer::{Advice, Answer, Question};
 use super::bootstrap::Draws;
@@ -50,9 +50,11 @@ pub fn run(arguments: &Arguments) -> anyhow::Result<()> {
 fn run_with(arguments: &Arguments, added: &[Spec]) -> anyhow::Result<()> {
     let specs = choose(&arguments.detectors, arguments.ablations, added)?;
     let (grid_points, crashes) = if arguments.quick { QUICK } else { FULL };
-    let sources = match input(arguments)? {
+    let (input, read) = input(arguments)?;
+    print(&read)?;
+    let sources = match input {
         Input::Links(sources) => sources,
-        Input::Server(log) => return report_on_server(log, arguments, added),
+        Input::Server(log) => return report_on_server(log, &read, arguments, added),
     };
     if arguments.asking {
         return compare_probing(sources, arguments, &specs, crashes);
@@ -61,6 +63,7 @@ fn run_with(arguments: &Arguments, added: &[Spec]) -> anyhow::Result<()> {
     let replays = replays.collect::<anyhow::Result<Vec<Replay>>>()?;
     let context = report::Context {
         command: command(added),
+        read,
         seed: arguments.seed,
         quick_rows: arguments.quick.then_some(QUICK_ROWS),
         advice_first: !arguments.trace.is_empty(),
@@ -108,14 +111,18 @@ fn run_with(arguments: &Arguments, added: &[Spec]) -> anyhow::Result<()> {
 }
 
 /// Compares a `PeerSet` with fixed timeouts on the log of a server.
-fn report_on_server(log: ClientLog, arguments: &Arguments, added: &[Spec]) -> anyhow::Result<()> {
+fn report_on_server(
+    log: ClientLog,
+    read: &str,
+    arguments: &Arguments,
+    added: &[Spec],
+) -> anyhow::Result<()> {
     let answer = clients::answer::Answer::new(log, &arguments.question(), arguments.disconnects)?;
-    say_how(&arguments.trace[0], &answer.how);
     if arguments.quick || arguments.ablations || !arguments.detectors.is_empty() {
         print("--quick, --ablations and --detectors have no effect on the log of a server.\n")?;
     }
     print(&report::clients::terminal(&answer))?;
-    report::clients::write(&answer, &command(added), &arguments.out)?;
+    report::clients::write(&answer, read, &command(added), &arguments.out)?;
     print(&format!("\nThe curves are in {}.\n", arguments.out.join("report.html").display()))
 }
 

@@ -12,7 +12,7 @@ use crate::accuracy::replay::Replay;
 use crate::number::seconds;
 
 /// Timeouts within this factor are about as long.
-pub(super) const ALIKE: f64 = 1.1;
+const ALIKE: f64 = 1.1;
 
 pub(super) fn conclusion(replay: &Replay, advice: &Advice) -> Vec<Block> {
     let mut blocks = Vec::from_iter(cause_of_mistakes(replay, advice).map(Block::Paragraph));

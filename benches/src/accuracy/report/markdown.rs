@@ -20,7 +20,7 @@ pub fn title(context: &Context) -> String {
              mistakes are beyond it, and the numbers differ from those of a full run."
         ));
     }
-    text
+    text + &super::text::verbatim(&context.read)
 }
 
 /// The start of the section on a recording.

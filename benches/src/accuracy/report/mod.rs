@@ -32,6 +32,8 @@ pub use markdown::{advised, comparison, details, known_detectors, recordings, ti
 pub struct Context {
     /// The command line, as typed, without machine paths.
     pub command: String,
+    /// What was read from the files that the user has named.
+    pub read: String,
     /// The seed of all random draws.
     pub seed: u64,
     /// How many heartbeats of each trace were used, if not all.
@@ -64,8 +66,8 @@ pub enum ReportError {
     },
 }
 
-/// The recording that is shown first. Of the built-in ones it is an hour of a phone's link, which has
-/// jitter, loss and outages.
+/// The recording that is shown first. Of the built-in ones it is an hour of a phone's link, which
+/// has jitter, loss and outages.
 pub fn first_recording(study: &Study, context: &Context) -> usize {
     let is_example = |name: &str| !context.advice_first && name == "pam2025_tmobile_trip2";
     study.replays.iter().position(|replay| is_example(&replay.name)).unwrap_or_default()

@@ -91,6 +91,11 @@ pub(super) fn escaped(name: &str) -> String {
     text
 }
 
+/// Lines from outside as an indented block of Markdown, which nothing in them can end.
+pub(super) fn verbatim(lines: &str) -> String {
+    if lines.is_empty() { String::new() } else { format!("\n{}", textwrap::indent(lines, "    ")) }
+}
+
 /// A paragraph, wrapped, with an empty line before it.
 pub(super) fn paragraph(words: &str) -> String {
     format!("\n{}", wrapped(words, "", ""))

@@ -25,7 +25,8 @@ const FAILURES: [&str; 15] = [
     "lors du transit",
 ];
 /// What other pings write beside the number of a probe without a reply.
-const NO_REPLY: [&str; 5] = ["no answer", "timeout", "keine antwort", "pas encore", "pas de r"];
+const NO_REPLY: [&str; 6] =
+    ["no answer", "timeout", "keine antwort", "encore aucune", "pas encore", "pas de r"];
 /// What pings write before and after a name that they cannot resolve.
 const BEFORE_UNKNOWN_HOST: [&str; 4] =
     ["cannot resolve ", "unknown host ", "could not find host ", "bad address "];

@@ -7,11 +7,13 @@ pub(crate) use self::line::is_from;
 use self::line::{Line, Totals};
 use self::run::Run;
 use super::reader::Reader;
-use super::words::{is_among, is_up};
 use crate::error::{Fault, ParseError};
 use crate::readable::{grouped, quoted};
 use crate::records::{Contents, Format, Numbers, Record, Stamped, Timing};
 use crate::stamp::Stamp;
+
+/// Parts of the mark behind a damaged reply in English, German and French.
+const CHECKSUM: [&str; 3] = ["CHECKSUM", "FSUMME", "SOMME DE CONTR"];
 
 const DISAGREE: &str = "runs whose statistics disagree with the log, so that lines may be missing";
 const DAMAGED_MAX: usize = 100_000;
@@ -91,7 +93,7 @@ impl Ping {
             Line::Reply { address, number, rtt_ns, mark } => {
                 self.select_by_address(address, text, contents)?;
                 self.is_numbered = number.is_some();
-                let is_damaged = mark.contains("BAD CHECKSUM");
+                let is_damaged = CHECKSUM.iter().any(|word| mark.to_uppercase().contains(word));
                 if is_damaged {
                     contents.notes.line("damaged replies, read as losses", line, mark);
                 } else if !mark.is_empty() && !is_date(mark) {
@@ -325,8 +327,8 @@ fn stamp_ns(text: &str, contents: &mut Contents) -> Option<i64> {
 fn is_date(text: &str) -> bool {
     let Some((_, mut words)) = Stamp::split(text) else { return false };
     words.retain(|word| word.contains(char::is_alphabetic));
-    let is_label = |word: &&str| is_among(word, &["date", "time"]);
-    let is_zone =
-        |word: &&str| word.len() <= 4 && word.ends_with(['T', 'Z']) && is_up(word).is_none();
+    let is_label =
+        |word: &&str| ["date", "time"].iter().any(|label| word.eq_ignore_ascii_case(label));
+    let is_zone = |word: &&str| word.len() <= 4 && word.ends_with(['T', 'Z']);
     words.iter().all(|word| is_label(word) || is_zone(word))
 }

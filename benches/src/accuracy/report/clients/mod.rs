@@ -6,7 +6,7 @@ use std::path::Path;
 
 use serde_json::{Value, json};
 
-use super::text::{Block, escaped, markdown, plain};
+use super::text::{Block, escaped, markdown, plain, verbatim};
 use super::{ReportError, page, write_files};
 use crate::accuracy::clients::answer::{Answer, Row};
 
@@ -16,15 +16,17 @@ pub fn terminal(answer: &Answer) -> String {
     plain(&[recorded]) + &plain(&text::table(answer)) + &plain(&text::advice(answer))
 }
 
-/// Writes `report.html` and `summary.md` into `out`. `command` repeats the run.
+/// Writes `report.html` and `summary.md` into `out`. `read` says what was read from the
+/// log, and `command` repeats the run.
 ///
 /// # Errors
 ///
 /// [`ReportError`] names the file that could not be written.
-pub fn write(answer: &Answer, command: &str, out: &Path) -> Result<(), ReportError> {
+pub fn write(answer: &Answer, read: &str, command: &str, out: &Path) -> Result<(), ReportError> {
     let summary = format!(
-        "# {}\n\n`{command}`\n{}{}{}",
+        "# {}\n\n`{command}`\n{}{}{}{}",
         escaped(&answer.name),
+        verbatim(read),
         markdown(&[Block::Paragraph(text::recorded(answer))], 2),
         markdown(&text::table(answer), 2),
         markdown(&text::advice(answer), 2)
@@ -49,7 +51,7 @@ fn html(answer: &Answer, command: &str) -> String {
         "sets": trials(true),
         "fixed": trials(false),
         "threshold": answer.settings.threshold,
-        "bestFixed": answer.best_fixed.timeout,
+        "bestFixed": answer.verdict.best_fixed.timeout,
     });
     format!(
         include_str!("page.html"),

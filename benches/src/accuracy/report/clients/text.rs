@@ -2,11 +2,17 @@
 
 use crate::accuracy::answer::Basis;
 use crate::accuracy::clients::answer::{Answer, Row};
-use crate::accuracy::report::conclusion::ALIKE;
+use crate::accuracy::clients::verdict::{Verdict, Winner};
 use crate::accuracy::report::phrases::{counted, time};
 use crate::accuracy::report::settings::in_rust;
 use crate::accuracy::report::text::Block;
 use crate::number::{grouped, seconds, short};
+
+/// A log confirms a budget only if that allows so many false suspicions in it. If it then has none,
+/// the confidence is 95 %.
+const ALLOWED_MIN: f64 = 3.0;
+/// A difference of fewer false suspicions may be chance.
+const SILENCES_MIN: u64 = 10;
 
 pub(super) fn recorded(answer: &Answer) -> String {
     format!(
@@ -19,11 +25,17 @@ pub(super) fn recorded(answer: &Answer) -> String {
 }
 
 pub(super) fn table(answer: &Answer) -> Vec<Block> {
-    let is_advised = |row: &Row| row.threshold == Some(answer.settings.threshold);
+    let is_advised = |row: &Row| match answer.verdict.winner {
+        Winner::Fixed(timeout) => {
+            row.threshold.is_none() && row.score.timeout == timeout.as_secs_f64()
+        }
+        _ => row.threshold == Some(answer.settings.threshold),
+    };
     let cells = |row: &Row| {
         let name = match row.threshold {
             Some(threshold) if is_advised(row) => format!("PeerSet, φ {threshold} (advised)"),
             Some(threshold) => format!("PeerSet, φ {threshold}"),
+            None if is_advised(row) => "fixed timeout (advised)".into(),
             None => "fixed timeout".into(),
         };
         let mistakes = match row.score.mistakes {
@@ -70,7 +82,8 @@ fn notes(answer: &Answer) -> Vec<String> {
 }
 
 pub(super) fn advice(answer: &Answer) -> Vec<Block> {
-    let mut blocks = vec![Block::Lead(comparison(answer)), Block::Paragraph(basis(answer))];
+    let mut blocks = Vec::from_iter(too_short(answer).map(Block::Lead));
+    blocks.extend([Block::Lead(comparison(answer)), Block::Paragraph(basis(answer))]);
     if let Some(length) = answer.cut_off {
         blocks.push(Block::Paragraph(format!(
             "The log seems to be cut off at {}: many silences are nearly that long, and hardly any is \
@@ -99,36 +112,75 @@ pub(super) fn advice(answer: &Answer) -> Vec<Block> {
     blocks
 }
 
+fn too_short(answer: &Answer) -> Option<String> {
+    let allowed = answer.allowed.filter(|allowed| *allowed < ALLOWED_MIN)?;
+    Some(format!(
+        "The log is too short to confirm your budget of {} false suspicions an hour. That takes \
+         about {} after the warm-up, and the log has {}.",
+        per_hour(answer, allowed),
+        seconds(answer.judged_length() * ALLOWED_MIN / allowed),
+        seconds(answer.judged_length())
+    ))
+}
+
 fn comparison(answer: &Answer) -> String {
-    let (set, fixed) = (&answer.advised, &answer.best_fixed);
-    let (set_after, fixed_after) =
-        (seconds(answer.detection(set)), seconds(answer.detection(fixed)));
-    let (threshold, timeout) = (answer.settings.threshold, seconds(fixed.timeout));
-    if fixed.timeout > ALIKE * set.timeout {
-        return format!(
-            "On this log, a `PeerSet` is better than a fixed timeout. With a threshold of \
-             {threshold}, it detects a crash after {set_after}. A fixed timeout has to be {timeout} \
-             to be as accurate, and then takes {fixed_after}."
-        );
+    let Verdict { threshold, best_set, best_fixed, winner, deciding_silences } = &answer.verdict;
+    let conclusion = match winner {
+        Winner::Set => "a `PeerSet` is better than a fixed timeout",
+        Winner::Neither => "a fixed timeout does as well as a `PeerSet`",
+        Winner::Fixed(_) => "a fixed timeout does better than a `PeerSet`",
+    };
+    let accuracy = match answer.advised.mistakes {
+        0 => "Without a false suspicion".into(),
+        count => format!("With at most {}", counted(count, "false suspicion")),
+    };
+    let mut text = format!(
+        "On this log, {conclusion}. {accuracy}, a set with a threshold of {threshold} detects a crash \
+         after {}. The shortest fixed timeout that is as accurate is {}, and takes {}.",
+        seconds(answer.detection(best_set)),
+        seconds(best_fixed.timeout),
+        seconds(answer.detection(best_fixed))
+    );
+    if let Some(count) = deciding_silences.filter(|count| *count < SILENCES_MIN) {
+        let silences = counted(count, "silence");
+        text +=
+            &format!(" The difference rests on only {silences}, so another log may reverse it.");
     }
-    let verdict = if set.timeout > ALIKE * fixed.timeout { "better than" } else { "as well as" };
-    format!(
-        "On this log, a fixed timeout does {verdict} a `PeerSet`. A timeout of {timeout} is as \
-         accurate as a threshold of {threshold}, and detects a crash after {fixed_after}, where the \
-         set takes {set_after}. That timeout is chosen in hindsight, so leave a margin."
-    )
+    text
 }
 
 fn basis(answer: &Answer) -> String {
+    if let Winner::Fixed(timeout) = answer.verdict.winner {
+        return format!(
+            "That timeout is chosen in hindsight, so the advised one of {} has a margin. {}",
+            time(timeout),
+            origin_of_threshold(answer)
+        );
+    }
+    let (advised, fastest) = (answer.settings.threshold, answer.verdict.threshold);
+    if fastest == advised {
+        return origin_of_threshold(answer);
+    }
+    format!(
+        "A threshold of {fastest} is as accurate only in hindsight, so {advised} is advised. {}",
+        origin_of_threshold(answer)
+    )
+}
+
+fn origin_of_threshold(answer: &Answer) -> String {
+    let threshold = answer.settings.threshold;
     let Some(allowed) = answer.allowed else {
-        return "This is the usual threshold. To choose one for the false suspicions that you accept \
-                on the whole server, add an option such as `--budget 10/hour`."
-            .into();
+        return format!(
+            "The usual threshold is {threshold}. To choose one for the false suspicions that you \
+             accept on the whole server, add an option such as `--budget 10/hour`."
+        );
     };
     let budget = format!("your budget of {} an hour", per_hour(answer, allowed));
     let mut text = match answer.basis {
-        Basis::Raised => format!("The threshold was raised until the set stayed within {budget}."),
-        _ => format!("The threshold is calculated from {budget}."),
+        Basis::Raised => format!(
+            "The threshold was raised to {threshold}, so that the set stayed within {budget}."
+        ),
+        _ => format!("The threshold of {threshold} is calculated from {budget}."),
     };
     if answer.advised.mistakes as f64 > allowed.round() {
         text += &format!(
@@ -137,18 +189,19 @@ fn basis(answer: &Answer) -> String {
             counted(answer.advised.mistakes, "false suspicion"),
             grouped(allowed.round() as usize)
         );
-    } else if allowed < 1.0 {
-        text += " The log is too short to confirm a rate as low as that.";
     }
     text
 }
 
 fn code(answer: &Answer) -> String {
+    if let Winner::Fixed(timeout) = answer.verdict.winner {
+        return format!("let timeout = {};", in_rust(timeout));
+    }
     let settings = &answer.settings;
     let mut code =
         format!("let config = phi_detector::Config::recommended({})", in_rust(settings.interval));
-    if settings.timeout_min() == settings.timeout_max {
-        code += &format!("\n    .timeout_min({})", in_rust(settings.timeout_min()));
+    if let Some(min) = answer.timeout_min {
+        code += &format!("\n    .timeout_min({})", in_rust(min));
     }
     code += &format!("\n    .timeout_max({});\n", in_rust(settings.timeout_max));
     let set = if answer.disconnects { "ConnectionSet" } else { "PeerSet" };
@@ -158,7 +211,10 @@ fn code(answer: &Answer) -> String {
 #[cfg(test)]
 mod tests {
     use super::*;
+    use crate::accuracy::answer::Question;
+    use crate::accuracy::answer::budget::Budget;
     use crate::accuracy::clients::tests::{answer, log, stalls};
+    use crate::accuracy::report::text::plain;
 
     #[test]
     fn the_set_wins_on_mixed_clients_and_a_fixed_timeout_on_equal_ones() {
@@ -166,5 +222,30 @@ mod tests {
         assert!(mixed.contains("a `PeerSet` is better than a fixed timeout"), "{mixed}");
         let equal = comparison(&answer(log(|_, _, random| if random < 0.01 { 2.0 } else { 1.0 })));
         assert!(equal.contains("a fixed timeout does better than a `PeerSet`"), "{equal}");
+    }
+
+    #[test]
+    fn a_fixed_timeout_that_wins_is_advised_and_printed() {
+        let answer = answer(log(|_, _, random| if random < 0.01 { 2.0 } else { 1.0 }));
+        let said = plain(&table(&answer)) + &plain(&advice(&answer));
+        assert!(
+            said.contains("→ fixed timeout (advised)") && said.contains("let timeout = Dur"),
+            "{said}"
+        );
+    }
+
+    #[test]
+    fn a_strict_budget_does_not_make_the_set_lose_to_a_slower_timeout() {
+        let question =
+            Question { budget: Some(Budget::PerSecond(1.0 / 3_600.0)), ..Question::default() };
+        let answer = Answer::new(log(stalls), &question, false).unwrap();
+        let said = plain(&advice(&answer));
+        assert!(said.trim_start().starts_with("The log is too short"), "{said}");
+        let as_accurate =
+            answer.rows.iter().find(|row| row.score.mistakes <= answer.advised.mistakes);
+        assert!(
+            as_accurate.unwrap().threshold.is_some() && answer.verdict.winner == Winner::Set,
+            "{said}"
+        );
     }
 }

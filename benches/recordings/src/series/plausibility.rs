@@ -1,0 +1,88 @@
+//! Refuses a table or a log of links whose reading cannot be what the user meant.
+
+use std::collections::BTreeMap;
+
+use super::resolution;
+use crate::bursts;
+use crate::error::{Fault, ParseError};
+use crate::hints::Hints;
+use crate::number::SECOND_NS;
+use crate::records::{Format, Host, Numbers, Record, Timing};
+use crate::trace::Recording;
+
+const MILLISECOND_NS: i64 = 1_000_000;
+/// So many round trips must have the same value for it to be suspected of standing for a loss.
+const REPEATS_MIN: usize = 5;
+/// No logger has a shorter timeout.
+const TIMEOUT_MIN_NS: i64 = 100 * MILLISECOND_NS;
+
+pub(super) fn check_records(
+    hosts: &[Host],
+    format: &Format,
+    hints: &Hints,
+) -> Result<(), ParseError> {
+    // The few rows of a short host may look like anything.
+    let Some(longest) = hosts.iter().max_by_key(|host| host.records.len()) else { return Ok(()) };
+    let (records, Some(first)) = (&longest.records, longest.records.first()) else { return Ok(()) };
+    let is_next = |pair: &[Record]| pair[0].seq.abs_diff(pair[1].seq) == 1;
+    if hosts.len() > 1
+        && format.numbers == Numbers::AsWritten
+        && 2 * records.windows(2).filter(|pair| is_next(pair)).count() < records.len() - 1
+    {
+        return Err(Fault::SharedNumbers.at(first.line));
+    }
+    if !matches!(format.timing, Timing::RoundTrips(_)) {
+        return Ok(());
+    }
+    let differ = |pair: &[Record]| pair[0].delay_ns.is_some() != pair[1].delay_ns.is_some();
+    if records.len() > 3 && records.windows(2).all(differ) {
+        return Err(Fault::NoSteadyInterval.at(first.line));
+    }
+    if !hints.lost.iter().any(|value| value.eq_ignore_ascii_case("none")) {
+        hosts.iter().try_for_each(|host| check_round_trips(&host.records))?;
+    }
+    if format.numbers == Numbers::Absent {
+        let mut times_ns = Vec::from_iter(records.iter().filter_map(|record| record.at_ns));
+        times_ns.sort_unstable();
+        // Rows that only share a coarse timestamp are no burst.
+        let is_real = |it: &bursts::Bursts| it.period_ns > resolution::of(&times_ns).min(SECOND_NS);
+        if let Some(bursts) = bursts::find(&times_ns).filter(is_real) {
+            return Err(Fault::BurstsOnLink { period_ns: bursts.period_ns }.at(first.line));
+        }
+    }
+    Ok(())
+}
+
+/// Loggers write their timeout, or 0, for a lost request.
+fn check_round_trips(records: &[Record]) -> Result<(), ParseError> {
+    let all = || records.iter().filter_map(|record| Some((record.delay_ns?, record.line)));
+    let positive = || all().map(|(ns, _)| ns).filter(|ns| *ns > 0);
+    let Some(least_ns) = positive().min() else { return Ok(()) };
+    // A zero may also be a round trip that was rounded down.
+    let is_rounded = least_ns <= 2 * MILLISECOND_NS
+        && positive().all(|ns| ns % least_ns == 0 || ns % MILLISECOND_NS == 0);
+    let high_ns = least_ns.saturating_mul(2).max(TIMEOUT_MIN_NS);
+    let mut counts: BTreeMap<i64, (usize, u32)> = BTreeMap::new();
+    let most_ns = positive().max().unwrap_or(0);
+    for (ns, line) in
+        all().filter(|(ns, _)| (*ns == 0 && !is_rounded) || *ns >= high_ns.max(most_ns / 2))
+    {
+        counts.entry(ns).or_insert((0, line)).0 += 1;
+    }
+    let zeros = counts.remove_entry(&0);
+    // Real round trips are spread over the neighbouring values too.
+    let high: usize = counts.values().map(|(count, _)| count).sum();
+    let repeated =
+        counts.into_iter().find(|(_, (count, _))| *count >= REPEATS_MIN && 2 * count > high);
+    match repeated.or(zeros) {
+        Some((rtt_ns, (count, line))) => Err(Fault::RepeatedRoundTrip { rtt_ns, count }.at(line)),
+        None => Ok(()),
+    }
+}
+
+/// Rejects recordings in which nearly all heartbeats are lost.
+pub(super) fn check_losses(recordings: &[Recording], last_line: u64) -> Result<(), ParseError> {
+    let lost: usize = recordings.iter().map(|it| it.trace.lost()).sum();
+    let all: usize = recordings.iter().map(|it| it.trace.rows.len()).sum();
+    if 10 * lost > 9 * all { Err(Fault::NearlyAllLost { lost, all }.at(last_line)) } else { Ok(()) }
+}
