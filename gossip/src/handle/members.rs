@@ -126,7 +126,7 @@ impl Node {
     /// Returns a builder for a [pool](crate::pool), which lists the members that can receive
     /// requests, including this node.
     ///
-    /// A node that has not joined its cluster yet is alone in its pool, and owns every key. Wait
+    /// The pool is empty until this node has joined its cluster. Wait
     /// for [`ready`](Self::ready), or for enough members with
     /// [`Pool::wait_for`](crate::Pool::wait_for).
     pub fn pool(&self) -> PoolBuilder {

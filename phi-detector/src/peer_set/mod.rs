@@ -63,9 +63,10 @@ pub(crate) const PEERS_MAX: usize = 1_000_000;
 ///
 /// A single [`PhiDetector`] needs thousands of heartbeats before it trusts a short timeout. A set
 /// instead sorts its peers into *classes*, by their worst recent lateness and by how long ago that
-/// was, and learns how late the next heartbeat is in each class. So even a new peer has a short
-/// timeout. A peer that stalls moves to a class with a longer timeout, and the others keep theirs.
-/// A peer's timeout is chosen at each heartbeat, and stays the same until the next one.
+/// was, and learns how late the next heartbeat is in each class. So a peer has a short timeout
+/// after its first heartbeats. A peer that stalls moves to a class with a longer timeout, and the
+/// others keep theirs. A peer's timeout is chosen at each heartbeat. An outage of the server can
+/// lengthen it.
 ///
 /// The set is faster because it uses the false suspicions that the threshold allows: about one in
 /// 10,000 heartbeats at a threshold of 4. Short-lived peers on links with outages cause more than

@@ -128,9 +128,9 @@ impl Peer {
         let busy_ns = gap_ns.saturating_sub(silence_ns);
         self.skips_heartbeats |= busy_ns > interval_ns + interval_ns / 4;
         // A peer that waits for an interval after its last message, as in MQTT, leaves them out
-        // too.
-        self.skips_heartbeats |=
-            last_silence_ns.abs_diff(interval_ns) < (busy_ns / 2).min(interval_ns / 8);
+        // too. A message just after a heartbeat would fit that by chance.
+        self.skips_heartbeats |= busy_ns > interval_ns / 16
+            && last_silence_ns.abs_diff(interval_ns) < (busy_ns / 2).min(interval_ns / 8);
         // For such a peer, only a silence in which a heartbeat was due says how late it is.
         let is_postponed = self.skips_heartbeats && busy_ns > 0;
         let is_distorted = self.is_gap_disregarded

@@ -20,6 +20,10 @@ fn headline_figures() {
     let (killed, silent) = (Runs::of("kill", "gossip"), Runs::of("frontier", "gossip"));
     let rows = [
         (
+            "time until every default pool has removed an unresponsive host",
+            seconds(silent.median("out of pools median")),
+        ),
+        (
             "time until every node stops routing to a killed process",
             seconds(killed.median("no work median")),
         ),
@@ -30,10 +34,6 @@ fn headline_figures() {
         (
             "time until every node stops routing to an unresponsive host",
             seconds(silent.median("no work median")),
-        ),
-        (
-            "time until every default pool has removed an unresponsive host",
-            seconds(silent.median("out of pools median")),
         ),
         (
             "time until every node knows that an unresponsive host is dead",

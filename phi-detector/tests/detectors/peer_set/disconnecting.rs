@@ -33,12 +33,12 @@ fn one_silence_in_sixteen_may_last_until_the_limit() {
     assert!(counts.keys().eq(&[SECOND * 12]), "never less than the usual timeout: {counts:?}");
 }
 
-/// The false suspicions of 500 clients, of which 50 begin to stall after five minutes.
-fn false_suspicions(mut peers: PeerSet<u32>) -> u32 {
+/// The false suspicions of 500 clients, of which 50 begin to stall after the second `start`.
+fn false_suspicions(mut peers: PeerSet<u32>, start: u32) -> u32 {
     let mut count = 0;
     for second in 0..1_200 {
         for client in 0..500 {
-            if client < 50 && second > 300 && (second + client) % 25 < 2 + client % 3 {
+            if client < 50 && second > start && (second + client) % 25 < 2 + client % 3 {
                 continue;
             }
             let now = SECOND * second + ms(2) * client;
@@ -55,10 +55,11 @@ fn false_suspicions(mut peers: PeerSet<u32>) -> u32 {
 
 #[test]
 fn the_set_learns_that_its_timeout_is_too_short_unless_it_is_told_that_suspects_stay() {
-    let misinformed = false_suspicions(set().disconnects_suspects(false));
+    let misinformed = false_suspicions(set().disconnects_suspects(false), 300);
     assert!(misinformed > 1_500, "{misinformed}");
     for peers in [set().disconnects_suspects(true), set()] {
-        let count = false_suspicions(peers);
+        // The set learns from randomly chosen silences, so single runs differ by a factor of three.
+        let count = (300..305).map(|start| false_suspicions(peers.clone(), start)).sum::<u32>() / 5;
         assert!(count < misinformed / 10, "{count}, against {misinformed}");
     }
 }
