@@ -105,8 +105,7 @@ pub(crate) fn merge(
         return Err(refusal("no client has more than one heartbeat"));
     };
     let found_ns = interval_ns.cast_signed();
-    if let Some(given_ns) =
-        hints.interval_ns().filter(|ns| !(found_ns / 2..=2 * found_ns).contains(ns))
+    if let Some(given_ns) = hints.interval_ns().filter(|ns| ns.abs_diff(found_ns) > interval_ns / 4)
     {
         return Err(Fault::IntervalWrong { found_ns, given_ns }.at(last_line));
     }

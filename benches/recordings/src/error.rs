@@ -165,7 +165,7 @@ pub enum Fault {
     /// Times that could be in any unit.
     #[error(
         "{column} is `{found}`, in no unit that its name says; give --unit ns, us, ms or s, \
-         or save a spreadsheet's dates as yyyy-mm-dd hh:mm:ss.000"
+         or, if it is a date of a spreadsheet, save it as yyyy-mm-dd hh:mm:ss.000"
     )]
     UnitNeeded {
         /// The name of the column in the file.
@@ -338,6 +338,12 @@ pub enum Fault {
         /// The limit.
         limit: usize,
     },
+    /// Empty cells that look like empty lines.
+    #[error(
+        "several lines before this one are empty; write `timeout` in each if they are losses, or \
+         else delete them"
+    )]
+    EmptyLines,
     /// Sequence numbers whose gaps are no losses.
     #[error(
         "the sequence numbers of a host do not count in steps of one, as if they numbered the rows \
@@ -346,7 +352,7 @@ pub enum Fault {
     SharedNumbers,
     /// A round trip that may stand for a loss.
     #[error(
-        "{} round trips are exactly {} ms, as if that stood for a loss; give --lost {1}ms if it \
+        "{} round trips are {} ms or barely more, as if that stood for a loss; give --lost {1}ms if it \
          does, or --lost none if they are replies",
         grouped(*count), *rtt_ns as f64 / 1e6
     )]
@@ -369,7 +375,7 @@ pub enum Fault {
     /// The same on a link.
     #[error(
         "the rows come in bursts, one every {}; if they are about several hosts, give their column \
-         the role `host`, or else keep one row of each burst",
+         the role `host`, or else keep one row of each burst, or save the times with seconds",
         duration(*period_ns)
     )]
     BurstsOnLink {

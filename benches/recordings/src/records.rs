@@ -27,6 +27,11 @@ pub(crate) struct Record {
     pub(crate) line: u32,
 }
 
+/// Whether a round trip may be a logger's timeout, which it measures as slightly longer than it is.
+pub(crate) fn is_timeout(rtt_ns: i64, timeout_ns: i64) -> bool {
+    (timeout_ns..=timeout_ns.saturating_add(timeout_ns / 100)).contains(&rtt_ns)
+}
+
 /// Which moment the timestamps of a file give.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(crate) enum Stamped {

@@ -1,18 +1,18 @@
 //! Refuses a table or a log of links whose reading cannot be what the user meant.
 
-use std::collections::BTreeMap;
-
 use super::resolution;
 use crate::bursts;
 use crate::error::{Fault, ParseError};
 use crate::hints::Hints;
-use crate::number::SECOND_NS;
-use crate::records::{Format, Host, Numbers, Record, Timing};
+use crate::number::{SECOND_NS, median};
+use crate::records::{Format, Host, Numbers, Record, Timing, is_timeout};
 use crate::trace::Recording;
 
 const MILLISECOND_NS: i64 = 1_000_000;
 /// So many round trips must have the same value for it to be suspected of standing for a loss.
 const REPEATS_MIN: usize = 5;
+/// So many zeros in a row are no rounding, unless zeros are common.
+const ZEROS_IN_A_ROW: usize = 10;
 /// No logger has a shorter timeout.
 const TIMEOUT_MIN_NS: i64 = 100 * MILLISECOND_NS;
 
@@ -58,26 +58,33 @@ fn check_round_trips(records: &[Record]) -> Result<(), ParseError> {
     let all = || records.iter().filter_map(|record| Some((record.delay_ns?, record.line)));
     let positive = || all().map(|(ns, _)| ns).filter(|ns| *ns > 0);
     let Some(least_ns) = positive().min() else { return Ok(()) };
-    // A zero may also be a round trip that was rounded down.
-    let is_rounded = least_ns <= 2 * MILLISECOND_NS
-        && positive().all(|ns| ns % least_ns == 0 || ns % MILLISECOND_NS == 0);
-    let high_ns = least_ns.saturating_mul(2).max(TIMEOUT_MIN_NS);
-    let mut counts: BTreeMap<i64, (usize, u32)> = BTreeMap::new();
-    let most_ns = positive().max().unwrap_or(0);
-    for (ns, line) in
-        all().filter(|(ns, _)| (*ns == 0 && !is_rounded) || *ns >= high_ns.max(most_ns / 2))
-    {
-        counts.entry(ns).or_insert((0, line)).0 += 1;
-    }
-    let zeros = counts.remove_entry(&0);
+    let refusal = |rtt_ns, count| {
+        let line = all().find(|(ns, _)| is_timeout(*ns, rtt_ns)).map_or(0, |(_, line)| line);
+        Err(Fault::RepeatedRoundTrip { rtt_ns, count }.at(line))
+    };
+    let high_ns =
+        least_ns.saturating_mul(2).max(TIMEOUT_MIN_NS).max(positive().max().unwrap_or(0) / 2);
+    let high = Vec::from_iter(positive().filter(|ns| *ns >= high_ns));
     // Real round trips are spread over the neighbouring values too.
-    let high: usize = counts.values().map(|(count, _)| count).sum();
-    let repeated =
-        counts.into_iter().find(|(_, (count, _))| *count >= REPEATS_MIN && 2 * count > high);
-    match repeated.or(zeros) {
-        Some((rtt_ns, (count, line))) => Err(Fault::RepeatedRoundTrip { rtt_ns, count }.at(line)),
-        None => Ok(()),
+    if let Some(middle_ns) = median(high.clone()) {
+        let lowest_ns =
+            high.iter().copied().filter(|ns| is_timeout(middle_ns, *ns)).min().unwrap_or(middle_ns);
+        let timeout_ns = lowest_ns - lowest_ns % MILLISECOND_NS;
+        let count = high.iter().filter(|ns| is_timeout(**ns, timeout_ns)).count();
+        if count >= REPEATS_MIN && 2 * count > high.len() {
+            return refusal(timeout_ns, count);
+        }
     }
+    // A zero may also be a round trip that was rounded down.
+    let is_whole = |ns: i64| ns % least_ns == 0 || ns % MILLISECOND_NS == 0;
+    let is_rounded = least_ns <= 2 * MILLISECOND_NS && positive().all(is_whole);
+    let is_zero = |record: &Record| record.delay_ns == Some(0);
+    let zeros = records.iter().filter(|record| is_zero(record)).count();
+    let has_series = || records.windows(ZEROS_IN_A_ROW).any(|some| some.iter().all(is_zero));
+    if zeros > 0 && (!is_rounded || (4 * zeros < records.len() && has_series())) {
+        return refusal(0, zeros);
+    }
+    Ok(())
 }
 
 /// Rejects recordings in which nearly all heartbeats are lost.

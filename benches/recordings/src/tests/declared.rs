@@ -70,6 +70,15 @@ fn an_outage_is_read_with_the_right_options_and_refused_without_them() {
         (1, http, "{iso},1,20.{n}", "{iso},0,20.{n}", "--ok 1", "such as `1`, `0`"),
         (1, "timestamp,rtt_ms", "{iso},20.{n}", "{iso},999", "--lost 999ms", "give --lost 999ms"),
         (
+            1,
+            "timestamp,rtt_ms",
+            "{iso},20.{n}",
+            "{iso},2000.{n}",
+            "--lost 2s",
+            "give --lost 2000ms",
+        ),
+        (1, "timestamp,rtt_ms", "{iso},1", "{iso},0", "--lost 0", "give --lost 0ms"),
+        (
             4,
             kuma,
             "{n}{id},0,{id},1,\"200, OK\",{iso},2{id},20",
@@ -140,6 +149,7 @@ fn an_implausible_reading_is_refused() {
         let said = refused(&text, given);
         assert!(said.contains(cause), "{said}");
     }
+    assert!(refused("rtt_ms\n5\n7\n\n\n\n6\n", "--interval-ms 1000").contains("are empty"));
     let text = with_outage(1, "timestamp,rtt_ms", "{iso},20.{n}", "{iso},999");
     assert!(loaded(&text, "--lost none").is_ok());
 }

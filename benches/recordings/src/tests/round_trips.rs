@@ -143,7 +143,7 @@ fn a_refusal_names_the_cause() {
             4,
             "rtt_ms is `soon`; write a round trip",
         ),
-        ("time,rtt_ms", "{unix},{ms}", "{unix},0", "", 4, "2 round trips are exactly 0 ms"),
+        ("time,rtt_ms", "{unix},{ms}", "{unix},0", "", 4, "2 round trips are 0 ms"),
         ("time,rtt_ms", "{unix},{ms}", "{unix},1,2", "", 4, "but this is `1772366402,1,2`"),
         ("time,host,rtt_ms", "{unix},db,{ms}", "{unix},web,5", "", 4, "about `web`"),
         ("time,rtt_ms", "13:00:{s},{ms}", "12:00:{s},", "", 4, "the time goes back by 60.0 min"),

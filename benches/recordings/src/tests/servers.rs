@@ -18,7 +18,7 @@ fn outline(log: &ClientLog) -> (usize, usize, u64) {
 }
 
 /// The header, the row of each heartbeat as [`file`] takes it, and the options.
-pub(super) const FORMS: [(&str, &str, &str); 17] = [
+pub(super) const FORMS: [(&str, &str, &str); 18] = [
     ("time,client", "{unix},{id}", ""),
     ("Client ID;Timestamp;Server", "dev-{id};{iso}Z;gw1", ""),
     ("arrival,host", "{unix},{id}", "--clients"),
@@ -51,6 +51,7 @@ pub(super) const FORMS: [(&str, &str, &str); 17] = [
         r#"--pattern "ping".*"client":"(?<client>[^"]+)""#,
     ),
     ("", r#"{"id":"c{id}","ts":{unix}}"#, r#"--pattern "id":"(?<client>[^"]+)""#),
+    ("", r#"{"device":15000000{id},"time":"{iso}Z"}"#, r#"--pattern "device":(?<client>\d+)"#),
     ("", "at {unix} by {id}", r"--pattern at (?<time>\S+) by (?<client>\d+)"),
 ];
 
@@ -101,7 +102,7 @@ fn bursts_need_an_interval_that_says_what_a_heartbeat_is() {
     let text = file("time,client", "{unix},{id}", &beats);
     assert!(refused(&text, "").contains("come in bursts, one every 5.00 s"));
     assert_eq!(outline(&read(&text, "--interval-ms 5000")), (2_000, 20, 5_000));
-    assert!(refused(&text, "--interval-ms 60000").contains("every 5.00 s, and not every 60.0 s"));
+    assert!(refused(&text, "--interval-ms 9000").contains("every 5.00 s, and not every 9.00 s"));
 }
 
 #[test]

@@ -69,8 +69,7 @@ fn hosts(
             let found = Duration::from_nanos(trace.interval_ns());
             ensure!(
                 advice::is_close(given, found),
-                "--interval {given:?}: {} has a heartbeat every {}; leave the option out, or check \
-                 how the file is read",
+                "--interval {given:?}: {} has a heartbeat every {}; leave the option out",
                 trace.name,
                 seconds(found.as_secs_f64())
             );

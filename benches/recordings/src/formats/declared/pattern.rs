@@ -46,14 +46,21 @@ impl Reader for Log {
         }
         self.no_match = None;
         let mut values = Values::default();
+        // The timestamp is outside the groups, as a client's number may look like a Unix time.
+        let (mut stamp, mut from) = (None, 0);
+        let needs_stamp = self.pattern.uses_line_time();
         for (role, _, index) in &self.pattern.groups {
-            if let Some((start, end)) = self.locations.get(*index) {
-                values[*role as usize] = text[start..end].trim();
+            let Some((start, end)) = self.locations.get(*index) else { continue };
+            values[*role as usize] = text[start..end].trim();
+            if needs_stamp {
+                stamp = stamp.or_else(|| first_stamp(text.get(from..start)?));
             }
+            from = from.max(end);
         }
-        if self.pattern.uses_line_time() {
-            values[Role::Time as usize] = first_stamp(text)
-                .ok_or_else(|| Fault::NoTimestamp { found: quoted(text) }.at(line))?;
+        if needs_stamp {
+            let stamp = stamp.or_else(|| first_stamp(&text[from..]));
+            values[Role::Time as usize] =
+                stamp.ok_or_else(|| Fault::NoTimestamp { found: quoted(text) }.at(line))?;
         }
         self.rows.add(line, text, &values, contents)
     }

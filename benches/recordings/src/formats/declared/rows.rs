@@ -7,14 +7,16 @@ use crate::formats::reader::SAMPLE_LINES;
 use crate::hints::Hints;
 use crate::number::{DAY_NS, SECOND_NS, Style, Unit, bounded};
 use crate::readable::quoted;
-use crate::records::{Contents, Format, Numbers, Record, Stamped, Timing};
+use crate::records::{Contents, Format, Numbers, Record, Stamped, Timing, is_timeout};
 use crate::roles::Role;
 use crate::stamp::{Clock, Stamp};
 
 /// The values of `status` that need no option.
-const UP: [&str; 6] = ["up", "ok", "online", "alive", "success", "true"];
-const DOWN: [&str; 9] =
-    ["down", "fail", "failed", "offline", "dead", "error", "lost", "timeout", "false"];
+const UP: [&str; 7] = ["up", "yes", "ok", "online", "alive", "success", "true"];
+const DOWN: [&str; 11] = [
+    "down", "no", "timedout", "fail", "failed", "offline", "dead", "error", "lost", "timeout",
+    "false",
+];
 
 /// The values of a row, in the order of [`Role::ALL`]. Those of absent roles are empty.
 pub(super) type Values<'a> = [&'a str; Role::ALL.len()];
@@ -357,7 +359,7 @@ impl Rows {
                 .map(|it| clock.ns(it)),
             Notation::Numbers(..) => self.number_ns(role, value)?,
         };
-        ns.ok_or_else(|| self.wrong(role, value, "a time as in the other rows"))
+        ns.ok_or_else(|| self.wrong(role, value, "a time as in the other rows, or delete this row"))
     }
 
     /// The round trip, unless it stands for a loss. `<1ms` counts as half of that.
@@ -369,7 +371,7 @@ impl Rows {
         let wanted = "a round trip of less than a day, or name this value with --lost if it stands for a loss";
         let ns = self.number_ns(Role::Rtt, number)?.filter(|ns| *ns <= DAY_NS);
         let ns = ns.ok_or_else(|| self.wrong(Role::Rtt, value, wanted))?;
-        let is_reply = ns >= 0 && !self.lost_ns.contains(&ns);
+        let is_reply = ns >= 0 && !self.lost_ns.iter().any(|lost_ns| is_timeout(ns, *lost_ns));
         Ok(is_reply.then_some(if number.len() < value.len() { ns / 2 } else { ns }))
     }
 

@@ -9,12 +9,14 @@ use crate::formats::reader::Reader;
 use crate::hints::{Columns, Hints};
 use crate::number::{Style, Unit};
 use crate::readable::quoted;
-use crate::records::{Contents, Format};
+use crate::records::{Contents, Format, Record, Timing};
 use crate::roles::{Role, plain_name, split_unit};
 use crate::stamp::Stamp;
 
 /// A quoted cell may continue on so many lines.
 const CELL_LINES_MAX: u64 = 50;
+/// In a single column, more empty lines in a row may be an outage.
+const EMPTY_LINES_MAX: u32 = 2;
 
 /// The places of the columns that together have a role, and the unit that the user gave.
 type Assigned = Vec<(Role, Option<Unit>, Vec<usize>)>;
@@ -139,6 +141,12 @@ impl Reader for Table {
         }
         let format = self.rows.finish(may_be_cut, contents)?;
         if let ([_], [host]) = (&self.grid.names[..], &contents.hosts[..]) {
+            let has_gap = |pair: &&[Record]| pair[1].line - pair[0].line > EMPTY_LINES_MAX + 1;
+            if let (Some(pair), Timing::RoundTrips(_)) =
+                (host.records.windows(2).find(has_gap), format.timing)
+            {
+                return Err(Fault::EmptyLines.at(pair[1].line));
+            }
             let between = host.records.windows(2).map(|pair| pair[1].line - pair[0].line - 1);
             let what = "lines without a value, which are not losses (write `timeout` for one)";
             contents.notes.count(what, between.sum::<u32>() as usize);
@@ -147,9 +155,10 @@ impl Reader for Table {
     }
 }
 
-/// The errors of a spreadsheet, such as `#N/A`, and names such as `#1` are no comments.
+/// Whether a line is a comment or a horizontal rule. A value such as `#N/A` is neither.
 fn is_comment(text: &str) -> bool {
-    text == "#" || text.starts_with("# ")
+    let is_rule = || text.contains("---") && text.chars().all(|c| "-|:+ ".contains(c));
+    text == "#" || text.starts_with("# ") || (text.starts_with(['-', '|', '+']) && is_rule())
 }
 
 /// Whether the user has given a column by its number.
