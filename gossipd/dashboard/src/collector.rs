@@ -121,7 +121,8 @@ impl Collector {
             Report::Members { members, .. } => {
                 self.members.clone_from(members);
                 self.others = 0;
-                self.timeline.reconcile(at, members);
+                let voters = self.view.as_ref().map_or(&[][..], |view| &view.voters);
+                self.timeline.reconcile(at, members, voters);
                 // Drop the clock warnings of nodes that are no longer members.
                 self.wrong_clocks.retain(|node| members.iter().any(|member| member.node == *node));
             }
@@ -161,6 +162,10 @@ impl Collector {
     /// Replaces the node's suspicion levels. [`ask`](Self::ask) includes this.
     pub fn set_levels(&mut self, levels: BTreeMap<NodeId, f64>) {
         self.levels = levels;
+    }
+
+    pub(crate) fn voters(&self) -> &[NodeId] {
+        self.view.as_ref().map_or(&[], |view| &view.voters)
     }
 
     fn on_event(&mut self, at: Duration, event: &Report) {
@@ -238,7 +243,7 @@ impl Collector {
         let levels = node.suspicion_levels().await?;
         self.levels = levels.into_iter().map(|(id, level)| (id, level.value)).collect();
         for dead in self.view.iter().flat_map(|view| &view.dead) {
-            if self.timeline.get(&dead.node).is_some()
+            if (self.timeline.get(&dead.node).is_some() || self.voters().contains(&dead.node))
                 && let Some(level) = node.suspicion_level(&dead.node).await?
             {
                 self.levels.insert(dead.node.clone(), level.value);

@@ -84,7 +84,7 @@ pub struct MemberRow {
     pub accusers: usize,
     /// The reporting node's suspicion level for it. Null for that node itself, or if it has left.
     pub suspicion_level: Option<f64>,
-    /// Its address. Null if it is dead or has left.
+    /// Its last address. Null if the reporting node has not seen it since it started.
     pub addr: Option<SocketAddr>,
     /// Its metadata.
     pub metadata: BTreeMap<String, String>,

@@ -3,7 +3,7 @@
 use std::collections::BTreeMap;
 use std::time::Duration;
 
-use gossip::report::{Member, Opinion, Status, Suspicion, Verdict};
+use gossip::report::{Member, Opinion, Status, Suspicion, Verdict, VoterCondition};
 use gossip::{Incarnation, NodeId};
 
 use crate::collector::Collector;
@@ -20,8 +20,8 @@ impl Collector {
     /// The overview at `now`.
     pub fn picture(&self, now: Duration) -> Overview {
         let members = self.rows(now);
-        // Leave out pinned names that are neither members nor recently ended.
-        let known = members.iter().filter(|(row, end)| row.addr.is_some() || end.is_some());
+        // Leave out the names that are neither members nor recently ended.
+        let known = members.iter().filter(|(row, end)| end.is_some() || self.is_member(&row.node));
         let named: Vec<_> =
             known.map(|(row, end)| (&row.node, row.state, row.accusers, *end)).collect();
         let summary = Summary::of(self, &named, self.others);
@@ -70,9 +70,8 @@ impl Collector {
             };
             (row, None)
         });
-        let is_present = |node: &NodeId| self.members.iter().any(|member| member.node == *node);
         let recent = self.timeline.ended().filter(|(.., at)| now.saturating_sub(*at) < WINDOW);
-        let ended = recent.filter(|(node, ..)| !is_present(node)).map(
+        let ended = recent.filter(|(node, ..)| !self.is_member(node)).map(
             |(node, incarnation, verdict, at)| {
                 let row = MemberRow {
                     node: node.clone(),
@@ -80,7 +79,7 @@ impl Collector {
                     state: if verdict == Verdict::Left { State::Left } else { State::Dead },
                     accusers: 0,
                     suspicion_level: self.levels.get(node).copied(),
-                    addr: None,
+                    addr: lane(node).and_then(|lane| lane.addr),
                     metadata: BTreeMap::new(),
                     data: self.data.get(node).copied(),
                     spans: lane(node).map_or_else(Vec::new, |lane| lane.spans()),
@@ -90,6 +89,17 @@ impl Collector {
             },
         );
         let mut rows: Vec<_> = present.chain(ended).collect();
+        // A voter matters for as long as it is missing. In a large cluster, it may be among the
+        // healthy members that are not listed.
+        let is_well = |voter: &NodeId| {
+            let mut all = self.votes.iter().flat_map(|votes| &votes.voters);
+            all.any(|it| it.node == *voter && it.condition == VoterCondition::Well)
+        };
+        for voter in self.voters().iter().filter(|voter| !is_well(voter)) {
+            if rows.iter().all(|(row, _)| row.node != *voter) {
+                rows.push((self.empty_row(voter), None));
+            }
+        }
         if self.pinned.is_empty() {
             rows.sort_by(|(a, _), (b, _)| {
                 a.state.cmp(&b.state).then_with(|| by_name(a.node.as_str(), b.node.as_str()))
@@ -107,20 +117,30 @@ impl Collector {
         pinned
     }
 
-    /// The row of a pinned name that is neither a member nor recently ended.
+    fn is_member(&self, node: &NodeId) -> bool {
+        self.members.iter().any(|member| member.node == *node)
+    }
+
+    /// The row of a pinned name or a voter that is neither a member nor recently ended.
     fn empty_row(&self, node: &NodeId) -> MemberRow {
         let is_dead =
             self.view.as_ref().is_some_and(|view| view.dead.iter().any(|dead| dead.node == *node));
+        let lane = self.timeline.get(node);
+        let state = match lane {
+            _ if is_dead => State::Dead,
+            None if self.voters().contains(node) => State::Undecided,
+            _ => State::Left,
+        };
         MemberRow {
             node: node.clone(),
             incarnation: Incarnation::FIRST,
-            state: if is_dead { State::Dead } else { State::Left },
+            state,
             accusers: 0,
             suspicion_level: self.levels.get(node).copied(),
-            addr: None,
+            addr: lane.and_then(|lane| lane.addr),
             metadata: BTreeMap::new(),
             data: None,
-            spans: Vec::new(),
+            spans: lane.map_or_else(Vec::new, |lane| lane.spans()),
             doubted: Vec::new(),
         }
     }
@@ -143,7 +163,15 @@ impl Collector {
         let held: BTreeMap<_, _> = self
             .suspicions
             .iter()
-            .map(|held| ((&held.observer, &held.node), (held.opinion, held.phi)))
+            .map(|held| {
+                // An opinion keeps the level at which it was formed.
+                let is_own_doubt = held.observer == self.own && held.opinion != Opinion::Trust;
+                let level = self.levels.get(&held.node).filter(|_| is_own_doubt);
+                (
+                    (&held.observer, &held.node),
+                    (held.opinion, level.map_or(held.phi, |it| it.max(held.phi))),
+                )
+            })
             .collect();
         let row = |observer| {
             targets.iter().map(|target| held.get(&(observer, target)).copied()).collect()

@@ -57,7 +57,8 @@ fn a_dead_node_stays_listed_and_is_in_the_headline() {
         (Severity::Uneasy, Some(6.0))
     );
     let first = &overview.members[0];
-    assert_eq!((first.node.as_str(), first.state, first.addr), ("web-2", State::Dead, None));
+    assert_eq!((first.node.as_str(), first.state), ("web-2", State::Dead));
+    assert_eq!(first.addr, "127.0.0.1:7001".parse().ok());
     let verdicts: Vec<_> = first.spans.iter().map(|span| (span.from, span.verdict)).collect();
     assert_eq!(verdicts, [(1.0, Verdict::Alive), (5.2, Verdict::Suspended), (6.0, Verdict::Dead)]);
     assert_eq!(first.doubted, [5.0], "simultaneous suspicions share one mark");
@@ -73,7 +74,20 @@ fn a_dead_node_stays_listed_and_is_in_the_headline() {
     // Ten minutes later, the dead node is no longer shown.
     let later = collector.picture(Duration::from_secs(607));
     assert_eq!(headline(&later), "all 2 members are healthy");
-    assert!(later.news.is_empty() && later.members.len() == 2);
+    // The voter n3 has been missing all along, and keeps its row.
+    let rows = Vec::from_iter(later.members.iter().map(|row| row.node.as_str()));
+    assert!(later.news.is_empty() && rows == ["n3", "n1", "n2"], "{rows:?}");
+}
+
+#[test]
+fn the_own_row_of_the_matrix_follows_a_rising_level() {
+    let mut collector = collector(&[
+        &members(1.0, &[("n1", "undecided", 0), ("n2", "undecided", 1)]),
+        r#"{"t":2.0,"event":"suspicions","suspicions":[{"observer":"n1","node":"n2","opinion":"suspect","phi":5.0}]}"#,
+    ]);
+    collector.set_levels([(NodeId::new("n2").unwrap(), 12.0)].into());
+    let cell = collector.picture(Duration::from_secs(9)).matrix.cells[0][1];
+    assert_eq!(cell.map(|(_, level)| level), Some(12.0));
 }
 
 #[test]
@@ -108,7 +122,8 @@ fn a_rejoined_node_is_not_listed_as_dead() {
     ]);
     let overview = collector.picture(Duration::from_secs(8));
     assert_eq!(headline(&overview), "all 2 members are healthy");
-    let verdicts: Vec<_> = overview.members[1].spans.iter().map(|span| span.verdict).collect();
+    let verdicts: Vec<_> =
+        overview.members.last().unwrap().spans.iter().map(|span| span.verdict).collect();
     assert_eq!(verdicts, [Verdict::Alive, Verdict::Undecided, Verdict::Alive]);
 }
 

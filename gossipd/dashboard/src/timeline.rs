@@ -1,6 +1,7 @@
 //! The timeline: one lane per member, with its verdicts of the last ten minutes.
 
 use std::collections::{BTreeMap, VecDeque};
+use std::net::SocketAddr;
 use std::time::Duration;
 
 use gossip::report::{Member, Opinion, Report, Verdict};
@@ -30,6 +31,8 @@ pub struct Span {
 #[derive(Debug)]
 pub(crate) struct Lane {
     incarnation: Incarnation,
+    /// The last address at which it was a member.
+    pub(crate) addr: Option<SocketAddr>,
     changes: VecDeque<(Duration, Verdict)>,
     /// The times at which an observer began to suspect the member.
     suspected_at: VecDeque<Duration>,
@@ -39,7 +42,13 @@ pub(crate) struct Lane {
 
 impl Lane {
     fn new(incarnation: Incarnation) -> Self {
-        Self { incarnation, changes: VecDeque::new(), suspected_at: VecDeque::new(), absent: None }
+        Self {
+            incarnation,
+            addr: None,
+            changes: VecDeque::new(),
+            suspected_at: VecDeque::new(),
+            absent: None,
+        }
     }
 
     fn last(&self) -> Option<(Duration, Verdict)> {
@@ -158,21 +167,22 @@ impl Timeline {
     }
 
     /// Reconciles the lanes with the member list, which takes precedence over events because some
-    /// may have been lost.
-    pub(crate) fn reconcile(&mut self, at: Duration, members: &[Member]) {
+    /// may have been lost. The lanes of `voters` are kept however long ago they ended.
+    pub(crate) fn reconcile(&mut self, at: Duration, members: &[Member], voters: &[NodeId]) {
         self.0.values_mut().for_each(|lane| _ = lane.absent.get_or_insert(at));
         for member in members {
             let lane = self.lane(&member.node, member.incarnation);
-            lane.absent = None;
+            (lane.absent, lane.addr) = (None, Some(member.addr));
             if member.incarnation >= lane.incarnation {
                 lane.incarnation = member.incarnation;
                 lane.set_verdict(at, member.verdict);
             }
         }
         let oldest = at.saturating_sub(WINDOW);
-        self.0.retain(|_, lane| {
+        self.0.retain(|node, lane| {
             lane.drop_before(oldest);
             match lane.end() {
+                Some(_) if voters.contains(node) => true,
                 Some((ended, _)) => ended >= oldest || lane.absent.is_none(),
                 None => lane.absent.is_none_or(|since| at.saturating_sub(since) < ABSENT_MAX),
             }

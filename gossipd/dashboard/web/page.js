@@ -142,7 +142,9 @@ function matrix({ matrix: { observers, targets, cells, only_doubts }, ...overvie
     const text = `${observer} ${verb} ${target}${held ? `, φ ${phi.toFixed(1)}` : ''}`
     if (sign) doubts.push(el('li', {}, el('b', {}, observer), ` ${verb} `, el('b', {}, target), ` (φ ${phi.toFixed(1)})`))
     // Levels below 1 fluctuate with every heartbeat, so they are shown as a dot.
-    const level = held && (sign || phi >= 1) ? `${sign}${phi < 10 ? phi.toFixed(1) : Math.round(Math.min(phi, 999))}` : held ? '·' : ''
+    // An agent knows only the level at which another observer began to doubt.
+    const isLowerBound = sign && !controls && observer !== overview.node
+    const level = isLowerBound ? `${sign}${Math.floor(Math.min(phi, 99))}+` : held && (sign || phi >= 1) ? `${sign}${phi < 10 ? phi.toFixed(1) : Math.round(Math.min(phi, 999))}` : held ? '·' : ''
     const content = controls?.link(observer, target, level, text, overview) ?? el('span', { title: text }, level)
     return el('td', { class: sign ? opinion : phi >= 1 ? 'rising' : null }, content)
   }
@@ -159,6 +161,7 @@ function matrix({ matrix: { observers, targets, cells, only_doubts }, ...overvie
     observers.length > 1 || doubts.length ? el('div', { class: 'grid', tabindex: large && '0' }, table) : noSuspicions,
     el('ul', { class: 'doubts' }, doubts.length ? doubts : el('li', {}, 'No member is suspected.')),
     observers.length > 1 && el('p', { class: 'note legend' }, 'Each cell shows how strongly the node of that row suspects the node of that column, as the suspicion level φ. At most about one heartbeat in 100,000 is late enough to reach 5. Once a node is suspected, its level keeps rising with time, and is no longer a probability.'
+      + (controls ? '' : ' A + marks the level at which another node began to suspect, which may have risen since.')
       + (only_doubts ? ' Only suspect and unsure opinions are shown.' : '')))
 }
 
@@ -262,6 +265,7 @@ function checkStale() {
     document.body.classList.add('old')
     document.body.dataset.mood = 'bad'
     $('sign').textContent = '✕'
+    document.title = '✕ no answer'
     const lost = 'No answer from the node. The data below is out of date.'
     if ($('spoken').textContent !== lost) $('spoken').textContent = lost
     $('headline').textContent = lost
