@@ -50,15 +50,20 @@ impl Broken {
     /// Cuts the first half of the nodes, and one more, off from the rest. Restores these links if
     /// all are cut. Returns a sentence that says which it did.
     pub(crate) fn toggle_sides(&mut self, nodes: &mut Nodes) -> String {
-        let (count, half) = (nodes.len(), (nodes.len() / 2 + 1).min(nodes.len() - 1));
-        let across: Vec<_> = (0..half).flat_map(|a| (half..count).map(move |b| (a, b))).collect();
-        let cut = !across.iter().all(|pair| self.links.contains(pair));
-        across.into_iter().for_each(|(a, b)| self.cut(nodes, a, b, cut));
-        match (cut, half) {
+        let cut = !self.is_split(nodes.len());
+        links_across(nodes.len()).for_each(|(a, b)| self.cut(nodes, a, b, cut));
+        match (cut, first_side(nodes.len())) {
             (false, _) => "the two sides are connected again".to_owned(),
-            (true, 1) => "n1 is cut off from n2".to_owned(),
-            (true, _) => format!("n1 to n{half} are cut off from the rest"),
+            (true, 1) => "n1 is cut off from n2, and neither is a majority".to_owned(),
+            (true, last) => format!(
+                "n1 to n{last} are cut off from the rest, and have the majority of the voters"
+            ),
         }
+    }
+
+    /// Whether all links between the two sides are cut.
+    pub(crate) fn is_split(&self, count: usize) -> bool {
+        links_across(count).all(|pair| self.links.contains(&pair))
     }
 
     /// Makes every node drop this share of the datagrams that it sends.
@@ -125,4 +130,14 @@ impl Broken {
             nodes.cut(a, b, true);
         }
     }
+}
+
+/// How many nodes are on the first side of a partition. The voters are the first nodes.
+fn first_side(count: usize) -> usize {
+    (count / 2 + 1).min(count - 1)
+}
+
+fn links_across(count: usize) -> impl Iterator<Item = (usize, usize)> {
+    let side = first_side(count);
+    (0..side).flat_map(move |a| (side..count).map(move |b| (a, b)))
 }

@@ -11,6 +11,7 @@ use gossip_page::Collector;
 
 use crate::levels;
 use crate::nodes::Nodes;
+use crate::storage::{Request, Storage};
 
 /// How many errors are kept: more than fit on most terminals.
 const ERRORS_MAX: usize = 100;
@@ -44,7 +45,8 @@ impl EventLog {
     /// Records one line of a node's output.
     pub(crate) fn record(&mut self, heard: &Heard) {
         match &heard.what {
-            Printed::Line(line) if levels::parse(line).is_some() => {}
+            Printed::Line(line)
+                if levels::parse(line).is_some() || Request::parse(line).is_some() => {}
             Printed::Line(line) => match serde_json::from_str(line) {
                 Ok(Line { report: Report::Error { message, .. }, .. }) => {
                     self.record_error(heard, &message);
@@ -73,8 +75,8 @@ impl EventLog {
         });
     }
 
-    /// The recent events that the node `seen_by` knows of, and all errors, oldest first.
-    pub(crate) fn entries(&self, seen_by: usize, now: Duration) -> Vec<Entry> {
+    /// The recent events that the node `seen_by` knows of, the writes and all errors, oldest first.
+    pub(crate) fn entries(&self, seen_by: usize, storage: &Storage, now: Duration) -> Vec<Entry> {
         let events = self.collectors[seen_by].picture(now).news.into_iter().rev();
         let mut entries: Vec<_> = events
             .map(|event| Entry {
@@ -83,6 +85,12 @@ impl EventLog {
                 is_error: false,
                 is_important: event.is_important,
             })
+            .chain(storage.series().iter().map(|series| Entry {
+                seconds: series.at,
+                text: series.in_words(),
+                is_error: false,
+                is_important: true,
+            }))
             .chain(self.errors.iter().cloned())
             .collect();
         entries.sort_by(|a, b| a.seconds.total_cmp(&b.seconds));
@@ -118,7 +126,8 @@ mod tests {
         for line in ["2026-01-01T00:00:00Z  WARN gossip.votes votes=n3: not heard", "disk full"] {
             log.record(&Heard { at, by: 1, what: Printed::Complaint(line.to_owned()) });
         }
-        let texts: Vec<_> = log.entries(0, at).into_iter().map(|entry| entry.text).collect();
+        let texts: Vec<_> =
+            log.entries(0, &Storage::default(), at).into_iter().map(|entry| entry.text).collect();
         assert_eq!(
             texts,
             [

@@ -20,6 +20,7 @@ const POLL_INTERVAL: Duration = Duration::from_millis(20);
 const REDRAW_EVERY: u32 = 5;
 /// The display queries the nodes' suspicions and clocks at every second redraw.
 const QUERY_EVERY: u32 = 2 * REDRAW_EVERY;
+const HINT: &str = "Try it: select the node with the token, press p, wait 3 s, and press p again.";
 const LOSSES: [f64; 4] = [0.0, 0.1, 0.3, 0.6];
 
 /// Prints events line by line until the reader closes standard output.
@@ -47,7 +48,8 @@ pub(crate) fn show(nodes: &mut Nodes, model: &mut Model) -> anyhow::Result<()> {
     let mut log = EventLog::new(nodes.len())?;
     let mut screen = Screen::open()?;
     let keys = read_keys();
-    let mut live = Live { nodes, model, shown: Shown::default(), loss: 0 };
+    let mut live =
+        Live { nodes, model, shown: Shown { message: HINT.into(), ..Shown::default() }, loss: 0 };
     let mut look = 0_u32;
     loop {
         look = look.wrapping_add(1);
@@ -83,7 +85,8 @@ pub(crate) fn show(nodes: &mut Nodes, model: &mut Model) -> anyhow::Result<()> {
         }
         if key.is_some() || look.is_multiple_of(REDRAW_EVERY) {
             live.shown.seen_by = live.seen_by();
-            live.shown.events = log.entries(live.shown.seen_by, live.nodes.elapsed());
+            live.shown.events =
+                log.entries(live.shown.seen_by, &live.model.storage, live.nodes.elapsed());
             let states = (0..live.nodes.len()).map(|index| live.nodes.state(index)).collect();
             let table =
                 Table { plan: live.nodes.plan(), states, model: live.model, shown: &live.shown };
@@ -174,7 +177,7 @@ impl Live<'_> {
                 format!("{name} was asked to leave")
             }
             KeyCode::Char('x') => self.toggle_silence(chosen),
-            KeyCode::Char('a') => self.toggle_lease(chosen),
+            KeyCode::Char('a') => self.release_lease(chosen),
             KeyCode::Char('w') => self.toggle_clock(chosen),
             KeyCode::Char('c') => self.toggle_link(chosen, (chosen + 1) % count),
             KeyCode::Char('s') => self.shown.broken.toggle_sides(self.nodes),
@@ -211,14 +214,13 @@ impl Live<'_> {
         format!("link {}–{} {what}", Nodes::name(a), Nodes::name(b))
     }
 
-    fn toggle_lease(&mut self, index: usize) -> String {
+    fn release_lease(&mut self, index: usize) -> String {
         let name = Nodes::name(index);
         if self.model.token(index, LEASE).is_some() {
             self.nodes.command(index, &format!("release {LEASE}"));
             return format!("{name} releases the lease");
         }
-        self.nodes.command(index, &format!("acquire {LEASE}"));
-        format!("{name} asks for the lease; it waits if another node holds it")
+        format!("{name} waits for the lease; select the holder to make it release the lease")
     }
 
     fn toggle_clock(&mut self, index: usize) -> String {

@@ -7,7 +7,8 @@
 //! ```
 //!
 //! Each node is a separate process that runs the code of the `node` example. The nodes' own driver
-//! emulates link faults, so no privileges are needed.
+//! emulates link faults, so no privileges are needed. The nodes compete for a lease, and its holder
+//! writes to a storage behind a fencing gate.
 
 mod broken;
 mod event_log;
@@ -17,6 +18,7 @@ mod model;
 mod nodes;
 mod page;
 mod screen;
+mod storage;
 mod table;
 mod tour;
 

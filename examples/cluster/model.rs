@@ -13,6 +13,7 @@ use gossip_page::{clock_offset, short_incarnation};
 
 use crate::levels::{self, Readings};
 use crate::nodes::Nodes;
+use crate::storage::{Request, Storage};
 
 /// How many events are kept: more than fit on any terminal.
 const FACTS_KEPT: usize = 1_000;
@@ -40,6 +41,8 @@ pub(crate) struct Fact {
 #[allow(clippy::large_enum_variant, reason = "nearly every value is a report")]
 pub(crate) enum What {
     Reported(Report),
+    /// The storage has accepted or rejected the first write with some token.
+    Wrote,
     /// The process printed something on standard error, or a line that cannot be parsed.
     Complained,
     /// The process has exited by itself.
@@ -88,6 +91,7 @@ pub(crate) struct Model {
     pub(crate) clocks: Vec<Option<[f64; 2]>>,
     /// Whether each node has found its own clock wrong.
     pub(crate) wrong_clocks: Vec<bool>,
+    pub(crate) storage: Storage,
     /// All events so far, oldest first.
     pub(crate) facts: Vec<Fact>,
 }
@@ -104,6 +108,7 @@ impl Model {
             quorum: vec![Quorum::default(); count],
             clocks: vec![None; count],
             wrong_clocks: vec![false; count],
+            storage: Storage::default(),
             facts: Vec::new(),
         }
     }
@@ -158,8 +163,13 @@ impl Model {
                 self.readings[by] = readings;
                 return None;
             }
+            Printed::Line(line) if let Some(request) = Request::parse(&line) => {
+                let series = self.storage.write(at, by, &request)?;
+                (What::Wrote, None, format!("writes: {}", series.in_words()))
+            }
             Printed::Line(line) => match serde_json::from_str::<Line>(&line) {
                 Ok(Line { report, .. }) => {
+                    self.storage.hear(&report);
                     let node = self.learn(by, &report);
                     let text = describe(&report, &line)?;
                     (What::Reported(report), node, text)
@@ -270,12 +280,6 @@ impl Model {
             .iter()
             .find(|entry| entry.node.as_str() == name && Some(entry.incarnation) >= incarnation);
         entry.map(|entry| entry.epoch)
-    }
-
-    /// Whether the lease is free in `by`'s newest view.
-    pub(crate) fn is_free(&self, by: usize, lease: &str) -> bool {
-        let view = self.quorum[by].view.as_ref();
-        view.is_some_and(|view| view.leases.iter().all(|grant| grant.name.as_str() != lease))
     }
 
     /// Whether all these nodes have stored the same view.

@@ -10,7 +10,7 @@ use anyhow::Context;
 use fleet::{Fleet, Heard, Printed, State, interrupt};
 use tempfile::TempDir;
 
-/// The lease that the user can make nodes acquire and release.
+/// The lease for which all nodes compete.
 pub(crate) const LEASE: &str = "lead";
 /// How long to wait for the error message of a node that did not start.
 const CAUSE_WAIT: Duration = Duration::from_millis(500);
@@ -123,6 +123,7 @@ impl Nodes {
             .args(["--interval", &format!("{}ms", self.plan.interval.as_millis())])
             .args(["--threshold", &self.plan.threshold.to_string()])
             .args(["--voters", &voters.join(",")])
+            .args(["--lead", LEASE])
             .arg("--data")
             .arg(self.data.path().join(&name))
             .args(self.plan.opinions.then_some("--opinions"));

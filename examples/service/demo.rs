@@ -17,6 +17,7 @@ use crate::scheduler::JOBS;
 
 const NAMES: [&str; 6] = ["n1", "n2", "n3", "n4", "n5", "ledger"];
 const NODES: usize = 5;
+const VOTERS: usize = 3;
 const LEDGER: usize = 5;
 /// The timeout for each expected reaction, long enough for a busy machine.
 const LIMIT: Duration = Duration::from_secs(30);
@@ -25,21 +26,19 @@ pub(crate) fn play() -> anyhow::Result<bool> {
     interrupt::listen()?;
     let mut demo = Demo::new()?;
     say("Five nodes serve requests and run six jobs. n1, n2 and n3 are the voters.");
-    for process in (0..NAMES.len()).rev() {
-        demo.start(process)?;
-    }
-    for node in 0..NODES {
-        demo.wait_for_voters(node)?;
-    }
+    demo.start_nodes()?;
+    demo.create_ledger()?;
     demo.is_open = true;
     demo.expect_jobs("each job runs once")?;
 
     demo.restart_all()?;
     demo.crash()?;
+    demo.power_cut()?;
     if cfg!(unix) {
         demo.pause(demo.leader.context("there is no leader")?, "the leader")?;
         demo.pause(demo.busiest(), "which has the most jobs")?;
     }
+    demo.checks.check("no node has worked on a job that had moved", demo.late_steps == 0);
     let summary = format!("{} of {} requests failed", demo.failures, demo.requests);
     demo.checks.check(&summary, demo.failures == 0);
     Ok(demo.checks.conclude())
@@ -56,6 +55,11 @@ struct Demo {
     /// What the nodes have printed: who runs which job, and who has acquired the lease last.
     jobs: BTreeSet<(usize, String)>,
     leader: Option<usize>,
+    /// The jobs that have moved away from a paused node, until that stops them, and its steps on
+    /// them.
+    moved: BTreeSet<(usize, String)>,
+    late_steps: usize,
+    cluster_id: String,
     /// Whether the client sends requests, and the node that its load balancer avoids.
     is_open: bool,
     avoided: Option<usize>,
@@ -65,6 +69,30 @@ struct Demo {
 
 /// The stages of the demonstration.
 impl Demo {
+    fn start_nodes(&mut self) -> anyhow::Result<()> {
+        (0..NODES).rev().try_for_each(|node| self.start(node))?;
+        (0..NODES).try_for_each(|node| self.wait_for_voters(node))
+    }
+
+    fn create_ledger(&mut self) -> anyhow::Result<()> {
+        self.cluster_id = self.runtime.block_on(requests::cluster_id(self.api[0]))?;
+        let mut create = Command::new(std::env::current_exe()?);
+        create.args(["create-ledger", "--cluster-id", &self.cluster_id, "--data"]);
+        ensure!(create.arg(self.dir.path().join(NAMES[LEDGER])).status()?.success(), "no ledger");
+        self.start(LEDGER)
+    }
+
+    fn power_cut(&mut self) -> anyhow::Result<()> {
+        say("\n  … Everything is killed and started again. n4 and n5 have no data directory.");
+        self.is_open = false;
+        (0..NAMES.len()).try_for_each(|process| self.fleet.kill(process))?;
+        self.start(LEDGER)?;
+        self.start_nodes()?;
+        self.expect_jobs("no job is lost")?;
+        self.is_open = true;
+        Ok(())
+    }
+
     fn restart_all(&mut self) -> anyhow::Result<()> {
         for node in (0..NODES).filter(|_| cfg!(unix)) {
             say(&format!("\n  … {} gets SIGTERM, and is started again.", NAMES[node]));
@@ -98,6 +126,7 @@ impl Demo {
         self.until("another leader", |demo| demo.leader != Some(node))?;
         self.expect_jobs("another node leads, and the other nodes run all jobs")?;
         say(&format!("\n  … {} resumes.", NAMES[node]));
+        self.moved = self.jobs.iter().filter(|(by, _)| *by == node).cloned().collect();
         self.fleet.resume(node)?;
         self.wait_for_voters(node)?;
         self.expect_jobs("it has rejoined, and each job runs once")
@@ -117,6 +146,9 @@ impl Demo {
             checks: Checks::default(),
             jobs: BTreeSet::new(),
             leader: None,
+            moved: BTreeSet::new(),
+            late_steps: 0,
+            cluster_id: String::new(),
             is_open: false,
             avoided: None,
             requests: 0,
@@ -130,14 +162,16 @@ impl Demo {
         let mut command = Command::new(std::env::current_exe()?);
         command.arg("--exit-with-parent");
         if process == LEDGER {
-            command.args(["ledger", "--listen", &api]);
+            command.args(["ledger", "--listen", &api, "--cluster-id", &self.cluster_id]);
         } else {
             let seeds = Vec::from_iter(self.gossip.iter().map(SocketAddr::to_string));
             command.args(["node", "--name", name, "--voters", "n1,n2,n3", "--drain-ms", "500"]);
             command.args(["--bind", &seeds[process], "--seeds", &seeds.join(",")]);
             command.args(["--api", &api, "--ledger", &self.api[LEDGER].to_string()]);
         }
-        command.arg("--data").arg(self.dir.path().join(name));
+        if process < VOTERS || process == LEDGER {
+            command.arg("--data").arg(self.dir.path().join(name));
+        }
         self.jobs.retain(|(node, _)| *node != process);
         self.fleet.start(process, command)
     }
@@ -189,10 +223,17 @@ impl Demo {
             Printed::Complaint(line) if line.to_lowercase().contains("error") => line,
             Printed::Complaint(_) | Printed::End => return,
         };
+        if let Some(job) = line.strip_prefix("works on ") {
+            self.late_steps += usize::from(self.moved.contains(&(by, job.to_owned())));
+            return;
+        }
         say(&format!("    {:>6}: {line}", NAMES[by]));
         match line.split_once(' ') {
             Some(("starts", job)) => _ = self.jobs.insert((by, job.to_owned())),
-            Some(("stops", job)) => _ = self.jobs.remove(&(by, job.to_owned())),
+            Some(("stops", job)) => {
+                self.jobs.remove(&(by, job.to_owned()));
+                self.moved.remove(&(by, job.to_owned()));
+            }
             Some(("leads", _)) => self.leader = Some(by),
             _ => {}
         }

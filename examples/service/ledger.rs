@@ -10,8 +10,8 @@ use std::path::PathBuf;
 use std::sync::{Arc, Mutex};
 use std::time::Duration;
 
-use anyhow::{Context as _, anyhow};
-use fencing_gate::{GateError, PersistentGate, Token};
+use anyhow::{Context as _, anyhow, ensure};
+use fencing_gate::{PersistentGate, Token};
 use gossip::lease::Permit;
 use gossip::pool::Peer;
 use gossip::{Incarnation, NodeId};
@@ -88,11 +88,32 @@ impl Ledger {
     }
 }
 
+#[derive(Debug, clap::Args)]
+#[group(skip)]
+pub(crate) struct Options {
+    /// Directory for the ledger and its fencing gate
+    #[arg(long, value_name = "DIR")]
+    data: PathBuf,
+    /// The id of the cluster that may write, as `cluster-id` prints it
+    #[arg(long, value_name = "ID")]
+    cluster_id: u64,
+}
+
+/// Creates the gate. The operator names the cluster, because a gate that believed its first client
+/// could be taken by any other cluster.
+pub(crate) fn create(Options { data, cluster_id }: &Options) -> anyhow::Result<()> {
+    // A new gate admits any token, so it must not replace one that was lost.
+    ensure!(!data.join("table.json").exists(), "--data {}: this ledger is in use", data.display());
+    std::fs::create_dir_all(data).with_context(|| format!("--data {}", data.display()))?;
+    PersistentGate::create(data.join("gate"), *cluster_id, LEASE)?;
+    Ok(())
+}
+
 /// Runs the ledger until the process is killed.
-pub(crate) async fn run(listen: SocketAddr, dir: PathBuf) -> anyhow::Result<()> {
+pub(crate) async fn run(listen: SocketAddr, options: Options) -> anyhow::Result<()> {
     let listener = TcpListener::bind(listen).await.with_context(|| format!("--listen {listen}"))?;
-    let context = format!("--data {}", dir.display());
-    let storage = Arc::new(Mutex::new(Storage::open(dir).context(context)?));
+    let context = format!("--data {} (a new ledger needs `create-ledger`)", options.data.display());
+    let storage = Arc::new(Mutex::new(Storage::open(options).context(context)?));
     let answer = move |request| {
         let storage = Arc::clone(&storage);
         // The lock covers both the check of the token and the write.
@@ -107,18 +128,17 @@ pub(crate) async fn run(listen: SocketAddr, dir: PathBuf) -> anyhow::Result<()> 
 struct Storage {
     dir: PathBuf,
     table: Table,
-    /// It is opened by the first leader's request, which brings the cluster id.
-    gate: Option<PersistentGate>,
+    gate: PersistentGate,
 }
 
 impl Storage {
-    fn open(dir: PathBuf) -> anyhow::Result<Self> {
-        std::fs::create_dir_all(&dir)?;
+    fn open(Options { data: dir, cluster_id }: Options) -> anyhow::Result<Self> {
+        let gate = PersistentGate::open(dir.join("gate"), cluster_id, LEASE)?;
         let table = match std::fs::read(dir.join("table.json")) {
             Err(error) if error.kind() == ErrorKind::NotFound => Table::new(),
             bytes => serde_json::from_slice(&bytes?).context("table.json is damaged")?,
         };
-        Ok(Self { dir, table, gate: None })
+        Ok(Self { dir, table, gate })
     }
 
     fn apply(&mut self, request: Request) -> anyhow::Result<Table> {
@@ -136,17 +156,8 @@ impl Storage {
         Ok(self.table.clone())
     }
 
-    fn admit(&mut self, Fence { cluster_id, token }: Fence) -> Result<(), GateError> {
-        let path = self.dir.join("gate");
-        let gate = match self.gate.take() {
-            Some(gate) => gate,
-            // Only an unused ledger gets a new gate, because a new gate admits any token.
-            None if self.table.is_empty() && !path.exists() => {
-                PersistentGate::create(path, cluster_id, LEASE)?
-            }
-            None => PersistentGate::open(path, cluster_id, LEASE)?,
-        };
-        self.gate.insert(gate).admit(cluster_id, LEASE, Token::new(token))
+    fn admit(&mut self, Fence { cluster_id, token }: Fence) -> anyhow::Result<()> {
+        Ok(self.gate.admit(cluster_id, LEASE, Token::new(token))?)
     }
 
     /// Replaces the file in one step, so that a crash leaves either the old table or the new one.

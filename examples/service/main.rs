@@ -5,7 +5,8 @@
 //! ```
 //!
 //! Without arguments, it starts five nodes and takes them through a rolling restart, crashes and
-//! pauses. `--help` shows how to run the processes yourself.
+//! pauses. `--help` shows how to run the processes yourself: start the nodes, ask one for the
+//! `cluster-id`, give that to `create-ledger` once, and then start the `ledger`.
 //!
 //! | file | what it shows |
 //! | --- | --- |
@@ -26,13 +27,15 @@ mod rpc;
 mod scheduler;
 mod worker;
 
-use std::io::IsTerminal as _;
 use std::net::SocketAddr;
-use std::path::PathBuf;
 use std::process::ExitCode;
 
+use anyhow::Context as _;
 use clap::{Parser, Subcommand};
 use examples::stage;
+use tracing_subscriber::filter::Targets;
+use tracing_subscriber::layer::SubscriberExt as _;
+use tracing_subscriber::util::SubscriberInitExt as _;
 
 /// A service that routes requests by key, and keeps a set of jobs running on its nodes
 ///
@@ -50,14 +53,21 @@ struct Args {
 enum Command {
     /// Run one node of the service
     Node(node::Options),
+    /// Print the id of the cluster, which the ledger needs
+    ClusterId {
+        /// The --api address of any node
+        #[arg(value_name = "IP:PORT")]
+        api: SocketAddr,
+    },
+    /// Create an empty ledger for a cluster. Do this only once
+    CreateLedger(ledger::Options),
     /// Run the ledger, which records where each job runs
     Ledger {
         /// IP address and TCP port to listen on
         #[arg(long, value_name = "IP:PORT")]
         listen: SocketAddr,
-        /// Directory for the ledger and its fencing gate
-        #[arg(long, value_name = "DIR")]
-        data: PathBuf,
+        #[command(flatten)]
+        options: ledger::Options,
     },
     /// Ask a node for a key
     Get {
@@ -77,13 +87,19 @@ enum Command {
 
 fn main() -> ExitCode {
     let args = Args::parse();
-    // The library logs members that join, leave and die, and leases that change hands.
-    let log = tracing_subscriber::fmt().with_ansi(std::io::stderr().is_terminal());
-    log.with_writer(std::io::stderr).init();
-    stage::exit_status(match args.command {
+    stage::exit_status(init_log().and_then(|()| match args.command {
         Some(command) => run(command, args.exit_with_parent).map(|()| true),
         None => demo::play(),
-    })
+    }))
+}
+
+/// The library logs members that join, leave and die, and leases that change hands.
+fn init_log() -> anyhow::Result<()> {
+    let filter = std::env::var("RUST_LOG").unwrap_or_else(|_| "info".into());
+    let filter: Targets = filter.parse().context("RUST_LOG: write for instance gossip=debug")?;
+    let lines = tracing_subscriber::fmt::layer().with_writer(std::io::stderr).with_ansi(false);
+    tracing_subscriber::registry().with(lines).with(filter).init();
+    Ok(())
 }
 
 #[tokio::main]
@@ -93,7 +109,9 @@ async fn run(command: Command, exit_with_parent: bool) -> anyhow::Result<()> {
     }
     match command {
         Command::Node(options) => node::run(options).await?,
-        Command::Ledger { listen, data } => ledger::run(listen, data).await?,
+        Command::ClusterId { api } => println!("{}", requests::cluster_id(api).await?),
+        Command::CreateLedger(options) => ledger::create(&options)?,
+        Command::Ledger { listen, options } => ledger::run(listen, options).await?,
         Command::Get { api, key } => println!("{}", requests::get(api, key).await?),
         Command::Check { api } => println!("{}", requests::check(api).await?),
     }

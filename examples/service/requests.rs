@@ -19,11 +19,17 @@ const CLIENT_TIMEOUT: Duration = Duration::from_secs(3);
 pub(crate) enum Request {
     /// From a client.
     Get { key: String },
-    /// From the node that has routed the key. It is never passed on, because two nodes can differ
-    /// about the owner.
-    Serve { key: String },
     /// From the script that restarts the nodes.
     Check,
+    /// From the operator who creates the ledger.
+    ClusterId,
+}
+
+/// A request from the node that has routed the key. It is never passed on, because two nodes can
+/// differ about the owner.
+#[derive(Debug, Serialize, Deserialize)]
+pub(crate) struct Forwarded {
+    key: String,
 }
 
 pub(crate) async fn get(api: SocketAddr, key: String) -> anyhow::Result<String> {
@@ -34,13 +40,21 @@ pub(crate) async fn check(api: SocketAddr) -> anyhow::Result<String> {
     rpc::call(api, &Request::Check, CLIENT_TIMEOUT).await
 }
 
+pub(crate) async fn cluster_id(api: SocketAddr) -> anyhow::Result<String> {
+    rpc::call(api, &Request::ClusterId, CLIENT_TIMEOUT).await
+}
+
 pub(crate) async fn answer(pool: Pool, request: Request) -> anyhow::Result<String> {
     match request {
         Request::Get { key } => route(&pool, &key).await,
-        // Your service's real work goes here. It must be safe to repeat on another member.
-        Request::Serve { key } => Ok(format!("{key:?} is served by {}", pool.node().id())),
         Request::Check => check_voters(pool.node()).await,
+        Request::ClusterId => Ok(pool.node().cluster_id().await?.0.to_string()),
     }
+}
+
+/// Your service's real work goes here. It must be safe to repeat on another member.
+pub(crate) async fn serve(node: Node, Forwarded { key }: Forwarded) -> anyhow::Result<String> {
+    Ok(format!("{key:?} is served by {}", node.id()))
 }
 
 /// A crashed member stays in the pool until it is detected, so a failed request goes to the next.
@@ -57,9 +71,10 @@ async fn route(pool: &Pool, key: &str) -> anyhow::Result<String> {
 }
 
 async fn forward(peer: &Peer, key: &str) -> anyhow::Result<String> {
-    let api = peer.value("api").and_then(|api| api.parse().ok());
-    let api = api.with_context(|| format!("{peer} has no valid api address"))?;
-    rpc::call(api, &Request::Serve { key: key.to_owned() }, ATTEMPT_TIMEOUT).await
+    let addr = peer.value("forward").and_then(|addr| addr.parse().ok());
+    let addr =
+        addr.with_context(|| format!("{peer} has no valid address for forwarded requests"))?;
+    rpc::call(addr, &Forwarded { key: key.to_owned() }, ATTEMPT_TIMEOUT).await
 }
 
 /// In a rolling restart, wait until this succeeds on the restarted node before you stop the next.

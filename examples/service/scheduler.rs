@@ -6,6 +6,7 @@ use std::time::Duration;
 use anyhow::Context as _;
 use gossip::error::Stopped;
 use gossip::lease::Lease;
+use gossip::member::Ending;
 use gossip::pool::Snapshot;
 use gossip::{Node, Pool};
 use tokio::task::JoinSet;
@@ -19,8 +20,6 @@ const RETRY_DELAY: Duration = Duration::from_millis(500);
 
 /// Competes for the lease, and schedules while this node holds it.
 pub(crate) async fn run(workers: &Pool, ledger: Ledger) -> anyhow::Result<()> {
-    // Until it has joined, a node is alone in its pool, and would give all jobs to itself.
-    workers.node().ready().await?;
     loop {
         let lease = workers.node().acquire(LEASE).await?;
         println!("leads with token {}", lease.token());
@@ -43,13 +42,17 @@ async fn schedule(lease: &Lease, workers: &Pool, ledger: Ledger) -> anyhow::Resu
     }
     while let Some(vacant) = vacancies.join_next().await {
         let (job, former) = vacant??;
+        let is_former = |next: &Assignee| former.as_ref().is_some_and(|(it, _)| it == next);
         // The pool can list an incarnation for a moment after its end.
         let choose = |members: &Snapshot| {
-            members.replicas(job).map(Assignee::from).find(|next| Some(next) != former.as_ref())
+            members.replicas(job).map(Assignee::from).find(|next| !is_former(next))
         };
         let members = workers.wait_for(|members| choose(members).is_some()).await?;
         let next = choose(&members).context("there is no worker")?;
         ledger.assign(&lease.check()?, job, &next).await?;
+        if let Some((former, ending)) = &former {
+            println!("has reassigned {job} from {}: {ending:?}", former.worker);
+        }
         vacancies.spawn(vacancy(workers.node().clone(), job, Some(next)));
     }
     Ok(())
@@ -60,10 +63,10 @@ async fn vacancy(
     node: Node,
     job: &str,
     assignee: Option<Assignee>,
-) -> Result<(&str, Option<Assignee>), Stopped> {
-    if let Some(Assignee { worker, incarnation }) = &assignee {
-        let ending = node.wait_for_end(worker, *incarnation).await?;
-        println!("reassigns {job} from {worker}: {ending:?}");
-    }
-    Ok((job, assignee))
+) -> Result<(&str, Option<(Assignee, Ending)>), Stopped> {
+    let Some(assignee) = assignee else { return Ok((job, None)) };
+    // `Absent` counts too, because no verdict will come for a worker that the voters have
+    // forgotten.
+    let ending = node.wait_for_end(&assignee.worker, assignee.incarnation).await?;
+    Ok((job, Some((assignee, ending))))
 }

@@ -1,17 +1,21 @@
 //! Runs the jobs that the ledger gives to this incarnation of the node.
 //!
-//! A worker that was declared dead may only be paused or cut off, and then runs its jobs alongside
-//! their new workers until it rejoins. If a job must never run twice, give it a lease of its own.
+//! A worker that was declared dead may only be paused or cut off, so it checks before each step
+//! that it still owns the job. A pause can also begin just after that check, so **a step can still
+//! run twice**. Make steps safe to repeat, or give the job a lease and a fencing gate of its own.
 
 use std::collections::BTreeMap;
 use std::time::Duration;
 
-use gossip::Node;
+use gossip::error::Stopped;
+use gossip::voters::QuorumStatus;
+use gossip::{Incarnation, Node};
 use tokio::task::JoinHandle;
 
 use crate::ledger::{Assignee, Ledger, Table};
 
 const POLL_INTERVAL: Duration = Duration::from_millis(200);
+const STEP_INTERVAL: Duration = Duration::from_secs(1);
 
 pub(crate) async fn run(node: &Node, ledger: Ledger) -> anyhow::Result<()> {
     let mut table = Table::new();
@@ -32,23 +36,38 @@ pub(crate) async fn run(node: &Node, ledger: Ledger) -> anyhow::Result<()> {
         let me = Assignee { worker: identity.id, incarnation: identity.incarnation };
         running.retain(|job, _| table.get(job) == Some(&me));
         for (job, _) in table.iter().filter(|(_, assignee)| **assignee == me) {
-            running.entry(job.clone()).or_insert_with(|| RunningJob::start(job));
+            running
+                .entry(job.clone())
+                .or_insert_with(|| RunningJob::start(node, job, me.incarnation));
         }
         tokio::time::sleep(POLL_INTERVAL).await;
+    }
+}
+
+async fn work(node: Node, job: String, owner: Incarnation) -> Result<(), Stopped> {
+    loop {
+        // After a long pause, the node's own clock tells it at once that it is out of quorum. By
+        // the time it is in quorum again, it has a new incarnation if it was declared dead.
+        if node.quorum_status() == QuorumStatus::InQuorum
+            && node.identity().await?.incarnation == owner
+        {
+            // One step of your job's real work goes here.
+            println!("works on {job}");
+        }
+        tokio::time::sleep(STEP_INTERVAL).await;
     }
 }
 
 /// A job that runs until this value is dropped.
 struct RunningJob {
     name: String,
-    task: JoinHandle<()>,
+    task: JoinHandle<Result<(), Stopped>>,
 }
 
 impl RunningJob {
-    fn start(name: &str) -> Self {
+    fn start(node: &Node, name: &str, owner: Incarnation) -> Self {
         println!("starts {name}");
-        // Your job's real work goes here.
-        let task = tokio::spawn(std::future::pending());
+        let task = tokio::spawn(work(node.clone(), name.to_owned(), owner));
         Self { name: name.to_owned(), task }
     }
 }

@@ -18,8 +18,13 @@ const section = el('section', { id: 'detector', 'aria-labelledby': 'detector-hea
 document.getElementById('main').prepend(section)
 const find = selector => section.querySelector(selector)
 
+/** The configured threshold, and whether the voters have declared the target dead. */
+let usualThreshold = 5
+let isDead = false
+
 /** Offers these nodes, and selects the link that is drawn. */
-export function offer(names, drawn) {
+export function offer(names, drawn, threshold, isTargetDead) {
+  [usualThreshold, isDead] = [threshold, isTargetDead]
   for (const [at, select] of [find('#observer'), find('#target')].entries()) {
     if (!select.length) select.append(...names.map(name => el('option', {}, name)))
     // An open list is left alone.
@@ -123,7 +128,7 @@ function plot(id, across, up) {
 const DOUBTS = { suspect: 'suspected', unsure: 'unsure' }
 /** Leaves room above the threshold, and reaches at least to `most`. */
 function levelAxis(list, most = 0) {
-  const threshold = list.length ? Math.min(...list.map(({ threshold }) => threshold)) : 5
+  const threshold = list.length ? Math.min(...list.map(({ threshold }) => threshold)) : usualThreshold
   return { ticks: ticks(Math.max(1.5 * threshold, most), 4), label: String }
 }
 
@@ -135,7 +140,7 @@ function drawOverTime() {
   const level = plot('level', timeAxis, levelAxis(samples, highest(levels, 'level')))
   const [first, last] = [samples[0], samples.at(-1)]
   level.show(`The level over the last ${WINDOW} s: at most ${highest(levels, 'level').toFixed(1)}`,
-    last && level.threshold(last.threshold),
+    level.threshold(last?.threshold ?? usualThreshold),
     ends.map(end => level.upright('doubt', end.at - now)),
     ends.slice(-1).map(end => level.labelAbove('doubt', end.at - now, DOUBTS[end.opinion])),
     level.line('phi', levels, over('level')))
@@ -195,9 +200,15 @@ function describe() {
   const [[observer, target], last] = [link, samples.at(-1)]
   // The timeout is a forecast, so it says nothing once trust has ended.
   const timeout = last && isTrusted(last) ? ` The timeout is ${duration(last.timeout)}.` : ''
-  find('#reading').textContent = last && now - last.at <= GAP
-    ? `${observer} ${VERBS[last.opinion]} ${target}.${timeout}`
-    : `${observer} does not observe ${target} at present.`
+  const isRecent = sample => sample && now - sample.at <= GAP
+  let text = `${observer} does not observe ${target} at present.`
+  if (isRecent(last)) text = `${observer} ${VERBS[last.opinion]} ${target}.${timeout}`
+  else if (isRecent(levels.at(-1))) {
+    text = isDead
+      ? `${target} was declared dead, so its level now rises with time alone.`
+      : `${observer} takes the level of ${target} from the nodes that observe it.`
+  }
+  find('#reading').textContent = text
 }
 
 function draw() {

@@ -38,7 +38,7 @@ export function member({ node }, { controls, view }) {
     silence(node, 'silence', `silence ${node}`, controls), ' ',
     button({ do: 'restart', node }, 'restart', `restart ${node}`), ' ',
     button({ do: paused ? 'resume' : 'pause', node }, 'pause', `pause ${node}`, { off: down, pressed: paused }), ' ',
-    button({ do: holds ? 'release' : 'acquire', node }, 'lease', `give ${node} the lease`, { off: down, pressed: holds }), ' ',
+    button({ do: 'release', node }, 'release', `make ${node} release the lease`, { off: !holds || process !== 'running' }), ' ',
     button({ do: 'clock', node, wrong: !wrong }, 'wrong clock', `set the clock of ${node} wrong`, { off: down, pressed: wrong }),
   ]
 }
@@ -56,18 +56,43 @@ function slider(id, label, value, max, step, unit) {
   return el('label', {}, `${label} `, el('input', { id, type: 'range', min: 0, max, step, value }), el('span', { class: 'amount' }, `${value} ${unit}`))
 }
 
+/** Who holds the lease, who waits for it, and what the storage does with their writes. */
+function fencing(names, { controls: { processes, lease, writes }, view }) {
+  const grant = view?.leases.find(({ name }) => name === lease)
+  const waiting = names.filter(name => processes[name] === 'running' && name !== grant?.owner)
+  const paused = names.find(name => processes[name] === 'paused' && writes.some(({ node }) => node === name))
+  const action = paused
+    ? button({ do: 'resume', node: paused }, `resume ${paused}`)
+    : button({ do: 'pause', node: grant?.owner }, 'pause the holder', null, { off: processes[grant?.owner] !== 'running' })
+  const write = ({ node, token, count, rejection }) => el('li', {},
+    el('span', { class: `tag ${rejection ? 'bad' : 'ok'}` }, rejection ? '✕ rejected' : '✓ accepted'),
+    ` ${count} ${count === 1 ? 'write' : 'writes'} from `, el('b', {}, node), ` with token ${token}`, rejection && `, as ${rejection}`)
+  return el('div', { id: 'fencing' },
+    el('div', {}, el('h2', {}, 'The leader'),
+      el('p', { id: 'holder' }, grant ? [el('b', {}, grant.owner), ` holds the lease, with token ${grant.token}.`] : 'No node holds the lease.'),
+      el('p', { id: 'waiting', class: 'note' }, `Waiting for it: ${waiting.join(', ') || 'none'}`),
+      action),
+    el('div', {}, el('h2', {}, 'Its storage, behind a fencing gate'), el('ol', { id: 'writes' }, writes.slice(-4).reverse().map(write))))
+}
+
 /** What concerns all. */
-export function bar({ controls, node }) {
+export function bar(overview) {
+  const { controls, node, members } = overview
   const names = Object.keys(controls.processes).sort((a, b) => a.localeCompare(b, 'en', { numeric: true }))
   const target = controls.chart[1]
-  chart.offer(names, controls.chart)
+  chart.offer(names, controls.chart, controls.threshold, members.some(member => member.node === target && member.state === 'dead'))
+  // Like a slider, a list that the user has changed does not follow its attributes.
+  const see = document.getElementById('see')
+  if (see && see.value !== node) see.value = node
+  const isRunning = name => controls.processes[name] === 'running'
   return [
     slider('jitter', 'jitter', controls.jitter_ms, 300, 25, 'ms'),
     slider('loss', 'packet loss', Math.round(controls.loss * 100), 60, 5, '%'),
     silence(target, `silence ${target}`, null, controls),
-    button({ do: 'split' }, 'partition', null, { title: 'Cut one half of the nodes off from the other, or connect both again.' }),
+    button({ do: 'split' }, 'partition', null, { pressed: controls.is_split, title: 'Cut one half of the nodes off from the other, or connect both again.' }),
     button({ do: 'heal' }, 'repair', null, { title: 'End all loss, jitter, silence and cuts, correct all clocks, and resume paused nodes.' }),
-    el('label', {}, 'view from ', el('select', { id: 'see' }, names.map(name => el('option', { selected: name === node }, name)))),
-    el('output', {}, controls.message),
+    el('label', {}, 'view from ', el('select', { id: 'see' }, names.map(name => el('option', { selected: name === node, disabled: !isRunning(name) }, name)))),
+    el('output', {}, controls.message, !isRunning(node) && ` No node is running, so this is the last view from ${node}.`),
+    fencing(names, overview),
   ]
 }

@@ -11,12 +11,13 @@ mod watched;
 use std::io::{self, Write};
 use std::time::{Duration, Instant};
 
-use fleet::{Heard, Printed};
+use fleet::{Heard, Printed, State};
 use gossip::report::{Line, Report};
 
 use crate::event_log::is_warning;
 use crate::levels;
 use crate::nodes::Nodes;
+use crate::storage::Request;
 use server::Server;
 use watched::Watched;
 
@@ -53,8 +54,13 @@ fn run(nodes: &mut Nodes, server: &Server) -> anyhow::Result<()> {
         }
         if Instant::now() >= ask_at {
             // Query the nodes only while a browser is connected.
+            watched.choose_view(nodes);
             if server.is_watched() {
                 watched.ask(nodes);
+                // Without a running node, no reply will come.
+                if nodes.state(watched.seen_by()) != State::Running {
+                    server.publish_overview(&watched.picture(nodes)?);
+                }
             }
             ask_at = Instant::now() + QUERY_INTERVAL;
         }
@@ -70,6 +76,10 @@ fn run(nodes: &mut Nodes, server: &Server) -> anyhow::Result<()> {
             let report = match what {
                 Printed::Line(line) if let Some(readings) = levels::parse(&line) => {
                     watched.set_levels(by, readings.levels);
+                    None
+                }
+                Printed::Line(line) if let Some(request) = Request::parse(&line) => {
+                    watched.write(at, by, &request);
                     None
                 }
                 Printed::Line(line) => match serde_json::from_str(&line) {
@@ -91,7 +101,7 @@ fn run(nodes: &mut Nodes, server: &Server) -> anyhow::Result<()> {
             };
             let Some(report) = report else { continue };
             let is_answer = watched.hear(at, by, &report);
-            if matches!(report, Report::Members { .. }) && watched.seen_by(nodes) == by {
+            if matches!(report, Report::Members { .. }) && watched.seen_by() == by {
                 // The member list is the reply to the last query.
                 server.publish_overview(&watched.picture(nodes)?);
             } else if !is_answer {

@@ -20,8 +20,6 @@ pub(crate) enum Order {
     Pause { node: String },
     /// Resume a paused process.
     Resume { node: String },
-    /// Make a node request the lease.
-    Acquire { node: String },
     /// Make a node release the lease.
     Release { node: String },
     /// Make a node leave the cluster gracefully.

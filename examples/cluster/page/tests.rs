@@ -87,7 +87,7 @@ fn the_charts_show_the_level_of_a_silent_node_rise() {
     browser.wait_until(&format!("{READING}.startsWith('n5 trusts n1')"));
     push(&browser, "silence n1");
     browser.wait_until(&format!("{HEADLINE}.startsWith('n1 died')"));
-    browser.wait_until(&format!("{READING}.startsWith('n5 does not observe n1')"));
+    browser.wait_until(&format!("{READING}.startsWith('n1 was declared dead, so its level')"));
     // The verdict may end the rise early, because a node subtracts its own pauses.
     let heights = close_up_heights(&browser);
     assert!(heights.iter().any(|height| *height > 0.0), "{heights:?}");
@@ -106,6 +106,75 @@ fn the_charts_show_the_level_of_a_silent_node_rise() {
     the_close_up_keeps_the_silence_in_which_trust_ended(&browser);
     the_level_reaches_the_threshold_if_no_verdict_comes_first(&browser);
     assert_eq!(browser.complaints(), [""; 0]);
+}
+
+fn text(browser: &Browser, selector: &str) -> String {
+    let text = browser.run(&format!("return document.querySelector('{selector}').textContent"));
+    text.as_str().unwrap().to_owned()
+}
+
+fn click(browser: &Browser, label: &str) {
+    _ = browser.run(&format!("document.querySelector('[aria-label=\"{label}\"]').click()"));
+}
+
+#[test]
+fn the_late_write_of_a_paused_holder_is_rejected() {
+    let Some(browser) = Browser::start() else { return };
+    browser.resize(1400, 900);
+    browser.open(&show(5));
+    let writes = "[...document.querySelectorAll('#writes li')].map(item => item.textContent)";
+    browser.wait_until(&format!(
+        "{HEADLINE}.startsWith('All 5 members are healthy') && {writes}.length"
+    ));
+    let holder = text(&browser, "#holder b");
+    let waiting = text(&browser, "#waiting");
+    assert!(waiting.matches(',').count() == 3 && !waiting.contains(&holder), "{waiting}");
+    assert!(text(&browser, "#controls output").contains("pause the holder"));
+
+    push(&browser, "pause the holder");
+    browser.wait_until(&format!("!{writes}[0].includes('from {holder}')"));
+    assert!(!text(&browser, "#writes").contains("rejected"));
+    push(&browser, &format!("resume {holder}"));
+    browser.wait_until(&format!(
+        "{writes}[0].startsWith('✕ rejected 1 write from {holder} with token')"
+    ));
+    assert!(text(&browser, "#writes").contains("as it has seen token"));
+    assert_eq!(browser.complaints(), [""; 0]);
+}
+
+#[test]
+fn the_view_stays_with_a_witness_and_the_buttons_work_without_a_running_node() {
+    let Some(browser) = Browser::start() else { return };
+    browser.open(&show(3));
+    let is_healthy = format!("{HEADLINE}.startsWith('All 3 members are healthy')");
+    browser.wait_until(&is_healthy);
+    set(&browser, "see", "n1");
+    click(&browser, "kill n1");
+    browser.wait_until(&format!("{HEADLINE}.includes('n1 died')"));
+    click(&browser, "restart n1");
+    browser.wait_until(&is_healthy);
+    let shown = browser.run("return document.getElementById('see').value");
+    assert!(shown != "n1" && text(&browser, "#seen").contains(shown.as_str().unwrap()), "{shown}");
+    assert_eq!(
+        browser.run("return document.querySelector('#members tbody tr .dead') != null"),
+        true
+    );
+
+    push(&browser, "partition");
+    browser.wait_until(
+        "document.querySelector('#controls [aria-pressed=true]')?.textContent === 'partition'",
+    );
+    assert!(text(&browser, "#controls output").contains("have the majority"));
+
+    click(&browser, "kill n1");
+    click(&browser, "kill n2");
+    let pause = "document.querySelector('[aria-label=\"pause n3\"]')";
+    _ = browser.run(&format!("{pause}.click(); {pause}.click()"));
+    browser.wait_until(&format!("{pause}.ariaPressed === 'true'"));
+    let said = text(&browser, "#controls output");
+    assert!(said.contains("No node is running") && !said.contains("Paused"), "{said}");
+    click(&browser, "pause n3");
+    browser.wait_until(&format!("{pause}.ariaPressed === 'false'"));
 }
 
 /// One of two nodes is no majority, so it keeps observing the other however late it is scheduled.

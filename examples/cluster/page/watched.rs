@@ -17,6 +17,10 @@ use super::order::{Order, place};
 use crate::broken::Broken;
 use crate::levels::{self, Levels};
 use crate::nodes::{LEASE, Nodes, Plan};
+use crate::storage::{Request, Series, Storage};
+
+const HINT: &str = "Try it: pause the holder, and resume it once another node writes. Then add \
+                    jitter, and silence a node.";
 
 /// What each node has reported, and the faults that the user has injected.
 #[derive(Debug)]
@@ -26,8 +30,10 @@ pub(crate) struct Watched {
     chart: Chart,
     /// Whether the user has picked the link of the chart. Until then, it follows the faults.
     is_chart_picked: bool,
-    /// The node whose perspective the user has selected, if any.
-    chosen: Option<usize>,
+    /// The node whose view the page shows, and whether the user has selected it.
+    seen_by: usize,
+    is_view_picked: bool,
+    storage: Storage,
     /// The result of the last command.
     message: String,
 }
@@ -37,6 +43,7 @@ struct Told {
     name: NodeId,
     story: Collector,
     standing: Option<QuorumStatus>,
+    has_been_in_quorum: bool,
     /// Its last answers to `suspicions` and `levels`.
     suspicions: Vec<Suspicion>,
     levels: Levels,
@@ -49,13 +56,17 @@ struct Controls {
     processes: BTreeMap<String, &'static str>,
     /// The links that are cut.
     cut: Vec<[String; 2]>,
+    is_split: bool,
     loss: f64,
     jitter_ms: u32,
     silent: Vec<String>,
     /// The observer and the target whose detector is drawn.
     chart: [String; 2],
     wrong_clocks: Vec<String>,
+    threshold: f64,
     lease: &'static str,
+    /// The latest writes to the storage, the oldest first.
+    writes: Vec<Series>,
     message: String,
 }
 
@@ -75,11 +86,12 @@ impl Watched {
             name: name.clone(),
             story: Collector::new("cluster", name.clone()).with_cast(names.iter().cloned()),
             standing: None,
+            has_been_in_quorum: false,
             suspicions: Vec::new(),
             levels: Levels::new(),
         };
         let nodes = names.iter().map(told).collect();
-        let message = "Try it: add jitter, then silence a node.".to_owned();
+        let message = HINT.to_owned();
         // Voters observe each other in a cluster of any size.
         let chart = Chart::new(0, plan.voters() - 1);
         Ok(Self {
@@ -87,7 +99,9 @@ impl Watched {
             broken: Broken::default(),
             chart,
             is_chart_picked: false,
-            chosen: None,
+            seen_by: 0,
+            is_view_picked: false,
+            storage: Storage::default(),
             message,
         })
     }
@@ -98,9 +112,13 @@ impl Watched {
 
     /// Applies a node's report. Returns whether it is the reply to a query.
     pub(crate) fn hear(&mut self, at: Duration, by: usize, report: &Report) -> bool {
+        self.storage.hear(report);
         let told = &mut self.nodes[by];
         match report {
-            Report::Standing { standing, .. } => told.standing = Some(*standing),
+            Report::Standing { standing, .. } => {
+                told.standing = Some(*standing);
+                told.has_been_in_quorum |= *standing == QuorumStatus::InQuorum;
+            }
             Report::Suspicions { suspicions, .. } => told.suspicions.clone_from(suspicions),
             _ => {}
         }
@@ -118,6 +136,10 @@ impl Watched {
         )
     }
 
+    pub(crate) fn write(&mut self, at: Duration, by: usize, request: &Request) {
+        self.storage.write(at, by, request);
+    }
+
     pub(crate) fn set_levels(&mut self, by: usize, levels: Levels) {
         self.nodes[by].story.set_levels(levels.clone());
         self.nodes[by].levels = levels;
@@ -131,35 +153,49 @@ impl Watched {
         told.levels.clear();
     }
 
-    /// The node whose perspective the page shows: the selected one, or else the first that is in
-    /// quorum.
-    pub(crate) fn seen_by(&self, nodes: &Nodes) -> usize {
+    pub(crate) fn seen_by(&self) -> usize {
+        self.seen_by
+    }
+
+    /// Changes the view only if its node fails or loses the majority, because a node that comes
+    /// back has not seen its own failure. The user's choice lasts as long as that node runs.
+    pub(crate) fn choose_view(&mut self, nodes: &Nodes) {
         let running = nodes.in_state(State::Running);
-        let in_quorum = |index: &&usize| {
-            self.nodes[**index].standing == Some(QuorumStatus::InQuorum)
-                && !self.broken.is_silent(**index)
+        let works = |index: &usize| {
+            self.nodes[*index].standing == Some(QuorumStatus::InQuorum)
+                && !self.broken.is_silent(*index)
         };
-        let chosen = self.chosen.filter(|index| running.contains(index));
-        let best = || running.iter().find(in_quorum).or(running.first()).copied();
-        chosen.or_else(best).or(self.chosen).unwrap_or(0)
+        let current = self.seen_by;
+        let next = if !running.contains(&current) {
+            running.iter().copied().find(works).or(running.first().copied())
+        } else if self.is_view_picked || works(&current) || !self.nodes[current].has_been_in_quorum
+        {
+            None
+        } else {
+            running.iter().copied().find(works)
+        };
+        if let Some(next) = next {
+            (self.seen_by, self.is_view_picked) = (next, false);
+        }
     }
 
     /// Queries the nodes for state that events do not carry.
     pub(crate) fn ask(&self, nodes: &mut Nodes) {
-        let seen_by = self.seen_by(nodes);
         for index in nodes.in_state(State::Running) {
             nodes.command(index, "suspicions");
             nodes.command(index, "levels");
             nodes.command(index, "standing");
         }
-        for question in ["votes", "view", "counters", "clocks", "members"] {
-            nodes.command(seen_by, question);
+        if nodes.state(self.seen_by) == State::Running {
+            for question in ["votes", "view", "counters", "clocks", "members"] {
+                nodes.command(self.seen_by, question);
+            }
         }
     }
 
     /// The overview as JSON.
     pub(crate) fn picture(&mut self, nodes: &Nodes) -> anyhow::Result<String> {
-        let (now, seen_by) = (nodes.elapsed(), self.seen_by(nodes));
+        let (now, seen_by) = (nodes.elapsed(), self.seen_by);
         self.merge_opinions(nodes, now, seen_by);
         let process = |index| {
             let state = match nodes.state(index) {
@@ -173,6 +209,7 @@ impl Watched {
         let controls = Controls {
             processes: all.clone().map(process).collect(),
             cut: self.broken.links().map(|(a, b)| [Nodes::name(a), Nodes::name(b)]).collect(),
+            is_split: self.broken.is_split(nodes.len()),
             loss: self.broken.loss,
             jitter_ms: self.broken.jitter_ms,
             silent: all
@@ -185,7 +222,9 @@ impl Watched {
                 .filter(|&index| self.broken.has_wrong_clock(index))
                 .map(Nodes::name)
                 .collect(),
+            threshold: nodes.plan().threshold,
             lease: LEASE,
+            writes: self.storage.series().iter().cloned().collect(),
             message: self.message.clone(),
         };
         let picture = self.nodes[seen_by].story.picture(now);
@@ -249,21 +288,37 @@ impl Watched {
             }
             Order::Restart { node } => {
                 let index = place(nodes, &node)?;
+                // This moves the view to a node that sees the outage.
+                nodes.kill(index)?;
+                self.ended(index, nodes.elapsed());
+                self.choose_view(nodes);
                 nodes.start(index)?;
                 self.broken.restore(nodes, index);
                 format!("{node} is restarted.")
             }
+            // A double click sends the same order twice.
             Order::Pause { node } => {
-                nodes.pause(place(nodes, &node)?)?;
-                format!("{node} is paused (SIGSTOP).")
+                let index = place(nodes, &node)?;
+                anyhow::ensure!(nodes.state(index) != State::Down, "{node} is not running.");
+                if nodes.state(index) == State::Running {
+                    nodes.pause(index)?;
+                }
+                if self.storage.latest(true).is_some_and(|series| series.node == node) {
+                    format!(
+                        "{node} is paused (SIGSTOP) after it has checked its lease, and before it \
+                         writes. Resume it once another node writes."
+                    )
+                } else {
+                    format!("{node} is paused (SIGSTOP).")
+                }
             }
             Order::Resume { node } => {
-                nodes.resume(place(nodes, &node)?)?;
+                let index = place(nodes, &node)?;
+                anyhow::ensure!(nodes.state(index) != State::Down, "{node} is not running.");
+                if nodes.state(index) == State::Paused {
+                    nodes.resume(index)?;
+                }
                 format!("{node} is resumed (SIGCONT).")
-            }
-            Order::Acquire { node } => {
-                nodes.command(place(nodes, &node)?, &format!("acquire {LEASE}"));
-                format!("{node} asks for the lease, and waits if another node holds it.")
             }
             Order::Release { node } => {
                 nodes.command(place(nodes, &node)?, &format!("release {LEASE}"));
@@ -324,7 +379,7 @@ impl Watched {
             Order::See { node } => {
                 let index = place(nodes, &node)?;
                 anyhow::ensure!(nodes.state(index) == State::Running, "{node} is not running.");
-                self.chosen = Some(index);
+                (self.seen_by, self.is_view_picked) = (index, true);
                 format!("The page now shows the view from {node}.")
             }
         })

@@ -83,11 +83,14 @@ fn own_status(table: &Table<'_>, index: usize) -> (Color, String) {
     }
 }
 
-/// A paused node cannot report that its lease has expired.
+/// A paused node still has its token, because it cannot notice that its lease has expired.
 fn lease(table: &Table<'_>, index: usize) -> (Color, String) {
-    match table.model.token(index, LEASE).filter(|_| table.states[index] == State::Running) {
-        Some(token) if token.get() < 100 => (Color::Cyan, format!("token {token}")),
-        Some(token) => (Color::Cyan, token.to_string()),
+    let is_running = table.states[index] == State::Running;
+    let color = if is_running { Color::Cyan } else { Color::DarkGrey };
+    match table.model.token(index, LEASE) {
+        Some(token) if token.get() < 100 => (color, format!("token {token}")),
+        Some(token) => (color, token.to_string()),
+        None if is_running => (Color::DarkGrey, "waits".to_owned()),
         None => EMPTY,
     }
 }

@@ -17,6 +17,7 @@ use crate::event_log::Entry;
 use crate::levels;
 use crate::model::{Held, Model};
 use crate::nodes::{Nodes, Plan};
+use crate::storage::Series;
 
 /// A piece of a line.
 pub(crate) type Piece = (Color, Attribute, String);
@@ -50,7 +51,7 @@ const HELP: [&str; 13] = [
     "r restart",
     "p pause",
     "v leave",
-    "a lease",
+    "a release",
     "c cut link to next",
     "s split cluster",
     "l loss",
@@ -84,7 +85,7 @@ impl Table<'_> {
     pub(crate) fn lines(&self, width: usize, height: usize) -> Vec<Vec<Piece>> {
         let help = help(width);
         // Besides the rows: five lines above them, and the legend with what belongs to it.
-        let rows = height.saturating_sub(5 + 3 + EVENTS_MIN + help.len());
+        let rows = height.saturating_sub(5 + 4 + EVENTS_MIN + help.len());
         let viewport = self.viewport(width, rows);
         let mut lines = self.head(&viewport);
         lines.extend(viewport.rows.clone().map(|index| self.row(&viewport, index)));
@@ -176,7 +177,7 @@ impl Table<'_> {
         (color, bold, format!("{mark}{text:>width$}", width = CELL_WIDTH - 1))
     }
 
-    fn legend(&self, viewport: &Viewport) -> [Vec<Piece>; 3] {
+    fn legend(&self, viewport: &Viewport) -> [Vec<Piece>; 4] {
         let (count, rows) = (self.states.len(), &viewport.rows);
         let scroll = match rows.len() < count && !rows.is_empty() {
             true => format!(
@@ -188,7 +189,28 @@ impl Table<'_> {
         };
         let message = (Color::Cyan, Attribute::Bold, format!(" {}", self.shown.message));
         let events = dim(&format!(" Events, as {} sees them:", Nodes::name(self.shown.seen_by)));
-        [dim(&format!(" ! suspects   ? unsure   ╱ link cut{scroll}")), vec![message], events]
+        [
+            dim(&format!(" ! suspects   ? unsure   ╱ link cut{scroll}")),
+            self.storage(),
+            vec![message],
+            events,
+        ]
+    }
+
+    fn storage(&self) -> Vec<Piece> {
+        let piece = |is_accepted, color, verb| {
+            let Series { node, token, count, .. } = self.model.storage.latest(is_accepted)?;
+            let writes = if *count == 1 { "write" } else { "writes" };
+            Some((
+                color,
+                Attribute::Reset,
+                format!("  {verb} {count} {writes} of {node}, token {token}"),
+            ))
+        };
+        let mut pieces = dim(" Storage:");
+        pieces.extend(piece(true, Color::Green, "accepted"));
+        pieces.extend(piece(false, Color::Red, "rejected"));
+        pieces
     }
 
     /// The latest events that fit in `room` lines.

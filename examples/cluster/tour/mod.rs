@@ -10,16 +10,13 @@ use fleet::State;
 use gossip::report::{LeaseState, QuorumStatus, Report, Verdict};
 
 use crate::model::{Fact, Model, Quorum, What};
-use crate::nodes::Nodes;
+use crate::nodes::{LEASE, Nodes};
+use crate::storage::Series;
 use steps::{is_suspicion, number, pairs, words};
 
 /// The timeout for each expected reaction, long enough for a busy machine. The tour prints the time
 /// that it really took.
 const LIMIT: Duration = Duration::from_secs(15);
-/// The lease that the nodes pass on to each other.
-const LEASE: &str = "tour";
-const ACQUIRE: &str = "acquire tour";
-const RELEASE: &str = "release tour";
 
 /// Runs all chapters. Returns whether every check passed.
 pub(crate) fn play(nodes: &mut Nodes, model: &mut Model) -> anyhow::Result<bool> {
@@ -28,12 +25,12 @@ pub(crate) fn play(nodes: &mut Nodes, model: &mut Model) -> anyhow::Result<bool>
     tour.begin()?;
     tour.crash_and_restart(2)?;
     if cfg!(unix) {
-        tour.pause(1, Duration::from_secs(3))?;
+        tour.pause(Duration::from_secs(3))?;
     } else {
         tour.chapter("pause: skipped, because only Unix can pause a process");
     }
     tour.partition()?;
-    tour.move_lease(0, 1)?;
+    tour.move_lease()?;
     tour.loss(0.2, Duration::from_secs(5))?;
     tour.graceful_leave(last)?;
     Ok(tour.checks.conclude())
@@ -102,12 +99,11 @@ impl Tour<'_> {
         Ok(())
     }
 
-    fn pause(&mut self, victim: usize, length: Duration) -> anyhow::Result<()> {
-        let (name, heir) = (Nodes::name(victim), (victim + 1) % self.nodes.len());
-        self.chapter(&format!("lease: {name} acquires it, and {} waits for it", Nodes::name(heir)));
-        let before = self.model.incarnations[victim];
-        let token = self.acquire(victim)?;
-        self.nodes.command(heir, ACQUIRE);
+    fn pause(&mut self, length: Duration) -> anyhow::Result<()> {
+        self.chapter("lease: all nodes compete for it, and its holder writes to a storage");
+        let victim = self.writing_holder()?;
+        let (name, before, token) =
+            (Nodes::name(victim), self.model.incarnations[victim], self.token(victim));
 
         self.chapter(&format!("pause: {name} is paused for {length:?} (SIGSTOP)"));
         let begun = Instant::now();
@@ -116,11 +112,7 @@ impl Tour<'_> {
             tour.all_others_suspect(victim)
         })?;
         self.dead_everywhere(victim)?;
-        self.until_with(
-            &format!("{} gets the lease, with a higher token", Nodes::name(heir)),
-            |tour| tour.token(heir) > token,
-            |tour| format!("{name} had {}, {}", words(token), tour.token_of(heir)),
-        )?;
+        self.next_holder(token)?;
         self.wait(length.saturating_sub(begun.elapsed()))?;
         self.no_other_node_is_suspected("no other node was suspected", |_, target| {
             target == victim
@@ -128,6 +120,17 @@ impl Tour<'_> {
 
         self.chapter(&format!("resume: {name} wakes up (SIGCONT)"));
         self.nodes.resume(victim)?;
+        let rejected = |tour: &Self| {
+            let latest = tour.model.storage.latest(false);
+            latest
+                .filter(|series| Some(series.token) == token.map(|it| it.get()))
+                .map(Series::in_words)
+        };
+        self.until_with(
+            &format!("{name} finishes the write that it had begun"),
+            |tour| rejected(tour).is_some(),
+            |tour| rejected(tour).unwrap_or_default(),
+        )?;
         self.until(&format!("{name} notices that it was paused"), |tour| {
             tour.has_said(victim, |report| matches!(report, Report::Paused { .. }))
         })?;
@@ -161,11 +164,6 @@ impl Tour<'_> {
             &format!("{name} suspected no other node because of its own pause"),
             others,
         );
-        self.nodes.command(heir, RELEASE);
-        // Wait for this decision, so that it does not arrive in the middle of the next chapter.
-        self.until("the lease is released, and all nodes know it", |tour| {
-            (0..tour.nodes.len()).all(|index| tour.model.is_free(index, LEASE))
-        })?;
         Ok(())
     }
 
@@ -227,26 +225,12 @@ impl Tour<'_> {
         Ok(())
     }
 
-    fn move_lease(&mut self, from: usize, to: usize) -> anyhow::Result<()> {
-        self.chapter(&format!("lease: {} passes it on to {}", Nodes::name(from), Nodes::name(to)));
-        let token = self.acquire(from)?;
-        self.nodes.command(to, ACQUIRE);
-        self.wait(5 * self.nodes.plan().interval)?;
-        let (holder, waiting) = (self.token_of(from), self.token_of(to));
-        let held = format!("while the lease is held, no other node gets it: {holder}, {waiting}");
-        self.checks.check(&held, self.token(to).is_none());
-        self.nodes.command(from, RELEASE);
-        self.until_with(
-            &format!(
-                "once the lease is released, {} gets it, with a higher token",
-                Nodes::name(to)
-            ),
-            |tour| tour.token(to) > token && tour.token(from).is_none(),
-            |tour| format!("{} had {}, {}", Nodes::name(from), words(token), tour.token_of(to)),
-        )?;
-        self.nodes.command(to, RELEASE);
-        self.until("then the lease is free again", |tour| tour.token(to).is_none())?;
-        Ok(())
+    fn move_lease(&mut self) -> anyhow::Result<()> {
+        self.chapter("release: the holder passes the lease on");
+        let holder = self.writing_holder()?;
+        let token = self.token(holder);
+        self.nodes.command(holder, &format!("release {LEASE}"));
+        self.next_holder(token)
     }
 
     fn loss(&mut self, loss: f64, length: Duration) -> anyhow::Result<()> {

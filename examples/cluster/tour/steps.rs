@@ -2,14 +2,16 @@
 
 use std::time::{Duration, Instant};
 
+use anyhow::Context as _;
 use examples::stage::say;
 use gossip::Incarnation;
 use gossip::lease::Epoch;
 use gossip::report::{Opinion, QuorumStatus, Report, Verdict};
 
-use super::{ACQUIRE, LEASE, LIMIT, Tour};
+use super::{LIMIT, Tour};
 use crate::model::{Fact, What};
-use crate::nodes::Nodes;
+use crate::nodes::{LEASE, Nodes};
+use crate::storage::Series;
 
 impl Tour<'_> {
     pub(super) fn chapter(&mut self, title: &str) {
@@ -58,11 +60,6 @@ impl Tour<'_> {
             .map_or("no view".to_owned(), |epoch| format!("view {epoch}"))
     }
 
-    /// A node's token, in words.
-    pub(super) fn token_of(&self, index: usize) -> String {
-        format!("{} has {}", Nodes::name(index), words(self.token(index)))
-    }
-
     /// In which views these nodes were declared dead, according to `by`.
     pub(super) fn deaths(&self, by: usize, nodes: impl Iterator<Item = usize>) -> String {
         let death = |node: usize| {
@@ -91,15 +88,38 @@ impl Tour<'_> {
         self.facts().iter().any(|fact| fact.by == by && said(fact))
     }
 
-    /// Makes a node acquire the lease, and returns its token.
-    pub(super) fn acquire(&mut self, index: usize) -> anyhow::Result<Option<Epoch>> {
-        self.nodes.command(index, ACQUIRE);
+    /// The node that holds the lease, if the storage has accepted a write with its token.
+    fn writer(&self) -> Option<usize> {
+        let accepted = self.model.storage.latest(true)?.token;
+        (0..self.nodes.len())
+            .find(|index| self.token(*index).is_some_and(|it| it.get() == accepted))
+    }
+
+    fn accepted_writes(&self) -> String {
+        self.model.storage.latest(true).map(Series::in_words).unwrap_or_default()
+    }
+
+    /// Waits until the holder of the lease has written, and returns it.
+    pub(super) fn writing_holder(&mut self) -> anyhow::Result<usize> {
         self.until_with(
-            &format!("{} is granted the lease", Nodes::name(index)),
-            |tour| tour.token(index).is_some(),
-            |tour| words(tour.token(index)),
+            "one node holds the lease",
+            |tour| tour.writer().is_some(),
+            Self::accepted_writes,
         )?;
-        Ok(self.token(index))
+        let holder = self.writer().context("no node holds the lease")?;
+        let waiting = Vec::from_iter(self.others(holder).map(Nodes::name)).join(", ");
+        let are_waiting = self.others(holder).all(|index| self.token(index).is_none());
+        self.checks.check(&format!("the others wait for it: {waiting}"), are_waiting);
+        Ok(holder)
+    }
+
+    /// Waits until a node writes with a token that is higher than the `former` one.
+    pub(super) fn next_holder(&mut self, former: Option<Epoch>) -> anyhow::Result<()> {
+        self.until_with(
+            &format!("another node gets the lease, and its token is above {}", words(former)),
+            |tour| tour.writer().is_some_and(|writer| tour.token(writer) > former),
+            Self::accepted_writes,
+        )
     }
 
     pub(super) fn all_in_quorum(&mut self, what: &str) -> anyhow::Result<()> {

@@ -56,6 +56,10 @@ pub struct Args {
     /// storage at this Unix-domain socket
     #[arg(long, value_name = "SOCKET")]
     pub(crate) write_to: Option<PathBuf>,
+    /// Compete for this lease all the time, and print ten writes a second while holding it (event
+    /// write)
+    #[arg(long, value_name = "LEASE")]
+    pub(crate) lead: Option<gossip::lease::LeaseName>,
     /// Also print when other nodes change their opinions (event opinion), not only this node
     #[arg(long)]
     pub(crate) opinions: bool,

@@ -12,6 +12,7 @@ mod advice;
 mod args;
 mod command;
 mod host;
+mod leader;
 mod output;
 mod pool;
 #[cfg(test)]
@@ -73,13 +74,18 @@ async fn run_node(args: &Args) -> anyhow::Result<()> {
         () = signals.next() => return Ok(()),
     };
     let printer = Printer::start(std::io::stdout());
+    let (write_sender, writes) = mpsc::channel(1);
     let inputs = Inputs {
         events: node.events(),
+        writes,
         pool: if args.pool { Some(PoolWatch::start(&node).await?) } else { None },
         commands: host::read_lines(),
         commands_open: true,
         exit_with_commands: args.exit_with_parent,
     };
+    if let Some(lease) = &args.lead {
+        tokio::spawn(leader::lead(node.clone(), lease.to_string(), write_sender));
+    }
     let (error_sender, errors) = mpsc::channel(16);
     let session = Session {
         node,
@@ -123,6 +129,7 @@ struct Session {
 /// The inputs of a session, except signals.
 struct Inputs {
     events: Events,
+    writes: mpsc::Receiver<leader::Write>,
     pool: Option<PoolWatch>,
     commands: mpsc::Receiver<String>,
     commands_open: bool,
@@ -198,6 +205,7 @@ impl Session {
             Some(names) = async { inputs.pool.as_mut()?.next().await } => {
                 self.printer.print_names("pool", names);
             }
+            Some(write) = inputs.writes.recv() => self.printer.print_write(write),
             Some(message) = self.errors.recv() => self.printer.print(Report::error(message)),
             // If the output is closed, the node leaves, as any filter in a pipe would end.
             () = self.printer.closed(), if !leaving => return Next::Leave,

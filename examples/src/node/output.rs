@@ -1,5 +1,5 @@
-//! The node's output: JSON Lines, as `gossip::report` defines them, the events `pool` and `workers`
-//! and the answers `levels` and `detector`.
+//! The node's output: JSON Lines, as `gossip::report` defines them, the events `pool`, `workers`
+//! and `write` and the answers `levels` and `detector`.
 
 use std::collections::BTreeMap;
 use std::future::Future;
@@ -12,6 +12,8 @@ use gossip::report::{Line, Opinion, Report};
 use serde_json::json;
 use tokio::sync::{mpsc, oneshot};
 
+use super::leader;
+
 /// How many lines may wait for a slow reader. Further lines are dropped, and a later line says how
 /// many.
 const LINES_MAX: usize = 4096;
@@ -21,6 +23,7 @@ const FINISH_MAX: Duration = Duration::from_secs(5);
 /// A line that waits to be written.
 enum Output {
     Report(Line),
+    Write { at: Duration, write: leader::Write },
     Names { at: Duration, event: &'static str, members: Vec<String> },
     Levels { at: Duration, levels: BTreeMap<NodeId, f64>, timeouts: BTreeMap<NodeId, f64> },
     Detector { at: Duration, target: NodeId, level: Option<f64>, reading: Option<DetectorReading> },
@@ -49,6 +52,10 @@ impl Printer {
 
     pub(crate) fn print(&mut self, report: Report) {
         self.send(|at| Output::Report(Line::new(at, report)));
+    }
+
+    pub(crate) fn print_write(&mut self, write: leader::Write) {
+        self.send(|at| Output::Write { at, write });
     }
 
     pub(crate) fn print_names(&mut self, event: &'static str, members: Vec<String>) {
@@ -117,6 +124,13 @@ fn write_lines(mut lines: mpsc::Receiver<Output>, out: impl Write) -> io::Result
         while let Some(line) = next {
             match line {
                 Output::Report(line) => serde_json::to_writer(&mut out, &line)?,
+                Output::Write { at, write: leader::Write { cluster_id, token } } => {
+                    let (t, id) = (at.as_secs_f64(), json!(cluster_id));
+                    write!(
+                        out,
+                        r#"{{"t":{t:.6},"event":"write","cluster_id":{id},"token":{token}}}"#
+                    )?;
+                }
                 Output::Names { at, event, members } => {
                     let t = at.as_secs_f64();
                     write!(out, r#"{{"t":{t:.6},"event":"{event}","members":"#)?;

@@ -82,6 +82,7 @@ fn signals_are_heard_while_the_node_does_not_answer() {
         let (say, commands) = mpsc::channel(1);
         let inputs = Inputs {
             events: node.events(),
+            writes: mpsc::channel(1).1,
             pool: None,
             commands,
             commands_open: true,

@@ -20,6 +20,7 @@ fn it_keeps_its_jobs_and_requests_through_a_rolling_restart_a_crash_and_pauses()
     assert!(output.status.success(), "{text}{}", String::from_utf8_lossy(&output.stderr));
     assert_eq!(text.matches("has left").count(), 5, "{text}");
     assert!(text.contains("✓ 0 of ") && text.contains(": Dead"), "{text}");
+    assert!(text.contains("✓ no job is lost"), "{text}");
 }
 
 /// Sends a request to the ledger, as soon as that listens.
@@ -44,11 +45,16 @@ fn its_ledger_rejects_a_former_leader_even_after_a_crash() {
     let dir = tempfile::tempdir().expect("a directory");
     let addr = fleet::free_addrs(1).expect("a free port")[0];
     let mut fleet = Fleet::new(1);
-    let mut restart = || {
+    let command = |words: &[&str]| {
         let mut command = Command::new(program());
-        command.args(["ledger", "--listen", &addr.to_string(), "--data"]).arg(dir.path());
-        fleet.start(0, command).expect("starts");
+        command.args(words).args(["--cluster-id", "1", "--data"]).arg(dir.path());
+        command
     };
+    let succeeds = |words: &[&str]| command(words).output().expect("starts").status.success();
+    let listen = addr.to_string();
+    let run = ["ledger", "--listen", &listen];
+    assert!(!succeeds(&run) && succeeds(&["create-ledger"]));
+    let mut restart = || fleet.start(0, command(&run)).expect("starts");
     let assignee = |worker| json!({ "worker": worker, "incarnation": 1 });
     let assign = |token, worker| {
         let fence = json!({ "cluster_id": 1, "token": token });
@@ -56,11 +62,13 @@ fn its_ledger_rejects_a_former_leader_even_after_a_crash() {
     };
     let table = json!({ "Ok": { "orders": assignee("n2") } });
     restart();
+    let stranger = json!({ "TakeOver": { "cluster_id": 2, "token": 9 } });
+    assert!(ask(addr, &stranger)["Err"].is_string(), "the first client does not name the cluster");
     assert_eq!(assign(7, "n2"), table);
     restart();
     assert!(assign(6, "n1")["Err"].is_string());
-    std::fs::remove_file(dir.path().join("gate")).expect("the gate");
-    restart();
-    assert!(assign(6, "n1")["Err"].is_string(), "a lost gate must not be replaced");
     assert_eq!(ask(addr, &json!("Read")), table);
+    fleet.kill(0).expect("ends");
+    std::fs::remove_file(dir.path().join("gate")).expect("the gate");
+    assert!(!succeeds(&run) && !succeeds(&["create-ledger"]), "a lost gate must not be replaced");
 }
