@@ -4,6 +4,7 @@
 //!
 //! Each connection has a task, and a `Notify` in place of its socket. Every figure includes waking
 //! that task, so compare only figures of one run.
+#![allow(clippy::expect_used, reason = "a benchmark that cannot be set up must stop")]
 
 use criterion::{BenchmarkId, Criterion, Throughput};
 use phi_detector::{Config, ConnectionSet, WatchedConnection};

@@ -181,7 +181,7 @@ impl ClientLeases {
                 let lease = held.name().clone();
                 log::defer(move || {
                     tracing::info!(%lease, "this agent leaves once the holder of the \
-                    lease has finished")
+                    lease has finished");
                 });
                 held.recall();
             }
@@ -255,7 +255,7 @@ impl ClientLeases {
             let (inherited, token) = (name.clone(), lease.token());
             log::defer(move || {
                 tracing::info!(lease = %inherited, %token, "this agent has taken over the \
-                lease")
+                lease");
             });
             let holder = holders.iter().find(|holder| holder.lease == name);
             let watchdog = holder.and_then(|holder| holder.watchdog(Moment::now()));

@@ -82,7 +82,7 @@ impl OwnMetadata {
             if change.option.as_deref() != options.value(&key) {
                 log::defer(move || {
                     tracing::info!(target: "gossipd", "the option for metadata {key:?} has changed, \
-                    and replaces what was set before")
+                    and replaces what was set before");
                 });
                 continue;
             }
@@ -95,7 +95,7 @@ impl OwnMetadata {
                 Some(Err(error)) => {
                     log::defer(move || {
                         tracing::warn!(target: "gossipd", "the stored metadata {key:?} is dropped: \
-                        {error}")
+                        {error}");
                     });
                     continue;
                 }

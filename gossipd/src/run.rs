@@ -193,7 +193,7 @@ async fn end(agent: &Agent, request: Request, handover_path: &Path) -> Result<St
             .map_err(Failure::system(doing))?;
         log::defer(move || {
             tracing::info!(target: "gossipd", "this agent has handed over its leases: start the next \
-            one now")
+            one now");
         });
         return Ok(StopReason::Shutdown);
     }

@@ -33,7 +33,7 @@ impl Systemd {
                 Ok((socket, addr?))
             });
             let complain = |error: io::Error| {
-                log::defer(move || tracing::warn!(%error, "NOTIFY_SOCKET cannot be used"))
+                log::defer(move || tracing::warn!(%error, "NOTIFY_SOCKET cannot be used"));
             };
             socket.map_err(complain).ok()
         };

@@ -124,7 +124,7 @@ fn spread_within_seconds(times_ns: &mut [i64]) -> bool {
         return false;
     }
     for second in times_ns.chunk_by_mut(|a, b| a == b) {
-        let step_ns = SECOND_NS / second.len() as i64;
+        let step_ns = SECOND_NS / (second.len() as u64).cast_signed();
         (0..).zip(second).for_each(|(place, time_ns)| *time_ns += place * step_ns);
     }
     true

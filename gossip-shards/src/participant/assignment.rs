@@ -137,7 +137,7 @@ impl<'a, H: Handler> Assignment<'a, H> {
                     let (shard, has_panicked) = (id.index(), returned.is_none());
                     let group = group.to_owned();
                     log::defer(move || {
-                        tracing::warn!(group, shard, has_panicked, "gossip_shards.handler_ended")
+                        tracing::warn!(group, shard, has_panicked, "gossip_shards.handler_ended");
                     });
                 }
                 self.failures.note(id, running.began, now);
@@ -146,7 +146,7 @@ impl<'a, H: Handler> Assignment<'a, H> {
             (Poll::Pending, Some(deadline)) if now >= deadline => {
                 let (group, shard) = (group.to_owned(), id.index());
                 log::defer(move || {
-                    tracing::warn!(group, shard, "gossip_shards.stop_deadline_missed")
+                    tracing::warn!(group, shard, "gossip_shards.stop_deadline_missed");
                 });
                 false
             }

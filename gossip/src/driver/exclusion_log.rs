@@ -36,7 +36,7 @@ impl ExclusionLog {
                 let ends = until.map_or_else(|| "when the fault ends".to_owned(), time_of_day);
                 let member = member.to_string();
                 log::defer(move || {
-                    tracing::warn!(?member, reason, until, ends, "gossip.member_excluded")
+                    tracing::warn!(?member, reason, until, ends, "gossip.member_excluded");
                 });
             }
         }

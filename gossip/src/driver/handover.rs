@@ -121,6 +121,6 @@ pub(crate) fn warn_unused(reason: &'static str) {
             reason,
             advice = "the leases of the previous process are lost",
             "gossip.handover_unused"
-        )
+        );
     });
 }

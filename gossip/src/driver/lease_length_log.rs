@@ -33,7 +33,7 @@ impl LeaseLengthWarning {
                           voter: to change the length, call Node::change_lease_length or run `gossipd \
                           lease length`; to keep it, remove the setting or make it equal";
             log::defer(move || {
-                tracing::warn!(?configured, ?in_force, advice, "gossip.lease_length_ignored")
+                tracing::warn!(?configured, ?in_force, advice, "gossip.lease_length_ignored");
             });
         }
     }

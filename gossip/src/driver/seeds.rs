@@ -103,7 +103,7 @@ impl Seeds {
             resolved.warn();
             log::defer(move || {
                 tracing::warn!(waiting_for = ?resolved.pending, retry_in = ?pause, "no seed can be \
-                resolved")
+                resolved");
             });
             resolved = self.wait_until(pause, Resolved::decides_start).await;
             if !resolved.decides_start() {

@@ -144,7 +144,7 @@ impl StorageWriter {
                 log::defer(move || tracing::error!(%error, source, "gossip.storage_failed"));
             }
             Ok(_) if self.is_failing => {
-                log::defer(move || tracing::info!("gossip.storage_recovered"))
+                log::defer(move || tracing::info!("gossip.storage_recovered"));
             }
             _ => {}
         }

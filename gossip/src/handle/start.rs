@@ -203,7 +203,7 @@ impl Builder {
         for (key, value) in status {
             match metadata.set(key, value) {
                 Err(error) if error.is_lack_of_room() => {
-                    displacing.push((key.clone(), value.clone()))
+                    displacing.push((key.clone(), value.clone()));
                 }
                 outcome => _ = outcome?,
             }

@@ -309,7 +309,7 @@ impl ClientLease {
             let lease = self.name().clone();
             log::defer(move || {
                 tracing::warn!(%lease, "the holder has not checked the lease within its \
-                watchdog's time, so the lease is released: find out why the holder hangs")
+                watchdog's time, so the lease is released: find out why the holder hangs");
             });
             let length = length.unwrap_or(KEEP_MIN);
             let recall = self.line(HeldState::Recalled, length, Duration::ZERO, Moment::now());

@@ -55,7 +55,7 @@ pub(super) fn raise_open_files() {
             tracing::warn!(
                 "many clients could use up this process's open files: raise its limit to {OPEN_FILES} \
              (LimitNOFILE, ulimit -n)"
-            )
+            );
         });
     }
 }

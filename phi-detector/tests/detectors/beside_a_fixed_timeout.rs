@@ -1,5 +1,6 @@
 //! A `ConnectionSet` and a fixed timeout watch the same clients, through slow logins, outages,
 //! pauses of the server, slow handlers and cancelled waits.
+#![allow(clippy::expect_used, reason = "helpers of tests are tests")]
 
 use phi_detector::{Config, ConnectionSet};
 use proptest::prelude::*;

@@ -182,7 +182,7 @@ impl Server {
                 peers.register(&silent.client, deadline)?;
                 match peers.deadline(&silent.client).filter(|later| *later > deadline) {
                     Some(later) if silent.outlasts(later - silent.at()) => {
-                        deadlines.push(Reverse((later, last)))
+                        deadlines.push(Reverse((later, last)));
                     }
                     Some(_) => {}
                     None => {

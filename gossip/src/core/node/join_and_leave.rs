@@ -147,10 +147,9 @@ impl Node {
     fn report_foreign(&mut self, by: SocketAddr, instance: InstanceId, cluster_id: ClusterId) {
         let is_new = self.lifecycle.note_foreign_node(instance);
         if is_new {
-            self.cx.events.push(Event::Refused {
-                by,
-                reason: Refusal::OtherCluster { cluster_id: cluster_id },
-            });
+            self.cx
+                .events
+                .push(Event::Refused { by, reason: Refusal::OtherCluster { cluster_id } });
         }
     }
 

@@ -193,7 +193,7 @@ impl LockedFiles {
                     log::defer(move || {
                         tracing::warn!(
                             path = %path.display(), %error, advice, "gossip.exit_file_unusable"
-                        )
+                        );
                     });
                 }
             }

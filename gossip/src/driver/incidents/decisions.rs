@@ -26,12 +26,12 @@ impl Decisions {
         now: Duration,
     ) {
         let mut log = |words: std::fmt::Arguments<'_>| {
-            lines.write(Level::INFO, Kind::Voters, own, words, now)
+            lines.write(Level::INFO, Kind::Voters, own, words, now);
         };
         match event {
             Event::Votes { votes } if !votes.all_well() => self.has_warned = true,
             Event::Votes { votes } if std::mem::take(&mut self.has_warned) => {
-                log(format_args!("{votes} again"))
+                log(format_args!("{votes} again"));
             }
             Event::StoreRecovered | Event::TakenOver { .. } => log(format_args!("{event}")),
             Event::View { view } => {

@@ -159,7 +159,7 @@ impl IncidentLog {
         }
         match event {
             Event::Verdict { verdict: Verdict::Suspended { .. }, .. } => {
-                _ = self.suspended.insert(member.clone())
+                _ = self.suspended.insert(member.clone());
             }
             Event::Opinion { .. } | Event::Reachable { .. } => {}
             _ => _ = self.suspended.remove(member),
@@ -178,7 +178,7 @@ impl IncidentLog {
     fn handle_own_event(&mut self, core: &Core, event: &Event, now: Duration) {
         let own = own_subject(core);
         let mut log = |level, kind, words: std::fmt::Arguments<'_>| {
-            self.lines.write(level, kind, own, words, now)
+            self.lines.write(level, kind, own, words, now);
         };
         let (level, words) = match *event {
             Event::Started { .. } => {

@@ -58,7 +58,7 @@ pub(super) fn log_problem(event: &Event, present: &[NodeId]) {
             warn!(advice, "gossip.founders_missing");
         }
         Event::FoundersMissing { names } => {
-            warn!(?names, ?present, advice, "gossip.founders_missing")
+            warn!(?names, ?present, advice, "gossip.founders_missing");
         }
         Event::LeaseLengthUnfit { problem, .. } => {
             warn!(%problem, advice, "gossip.lease_length_unfit");

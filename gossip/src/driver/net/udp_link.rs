@@ -73,7 +73,7 @@ impl UdpLink {
             socket
                 .error_queue()
                 .map_err(|error| {
-                    log::defer(move || tracing::debug!(%error, "ICMP errors are not reported"))
+                    log::defer(move || tracing::debug!(%error, "ICMP errors are not reported"));
                 })
                 .ok()
         });
@@ -117,7 +117,7 @@ impl UdpLink {
                     log::defer(move || {
                         tracing::warn!(
                             %to, count, advice, "gossip.sends_throttled"
-                        )
+                        );
                     });
                 }
             }

@@ -70,7 +70,7 @@ impl SeedProbe {
                     self.running = Some((seed, port));
                 }
                 Err(error) => {
-                    log::defer(move || tracing::debug!(%seed, %error, "gossip.seed_probe_failed"))
+                    log::defer(move || tracing::debug!(%seed, %error, "gossip.seed_probe_failed"));
                 }
             }
         }

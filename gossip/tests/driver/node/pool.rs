@@ -2,10 +2,10 @@
 
 use std::time::Duration;
 
-use gossip::error::{MetadataError, NodeError, StopReason};
+use gossip::error::{NodeError, StopReason};
 use gossip::lease::LeaseWait;
 use gossip::pool::{Change, Changes};
-use gossip::{Metadata, Node, Pool};
+use gossip::{Node, Pool};
 use tokio::time::Instant;
 
 use super::{builder, start};

@@ -233,7 +233,7 @@ fn clusters_that_do_not_tell_each_other_apart_are_caught() {
     let says_nothing = |world: &mut World| {
         let config = world.config.clone();
         world.mutants.tamper = Some(forge(&config, |_, _, items| {
-            items.retain(|item| !matches!(item, Item::Extension(_)))
+            items.retain(|item| !matches!(item, Item::Extension(_)));
         }));
     };
     assert!((0..5).all(|seed| two_clusters(seed, &says_nothing).is_err()));

@@ -172,7 +172,7 @@ impl Rows {
         for Waiting { line, text, values } in &waiting {
             match self.add_row(*line, text, &values.each_ref().map(String::as_str), contents) {
                 Err(_) if Some(*line) == cut_line && *line > first.line => {
-                    contents.notes.skip(*line, text)
+                    contents.notes.skip(*line, text);
                 }
                 Err(Fault::OptionsNeeded { .. }) if self.has(Role::Status) => {
                     let others =

@@ -134,7 +134,7 @@ impl Reader for Table {
     fn finish(&mut self, may_be_cut: bool, contents: &mut Contents) -> Result<Format, ParseError> {
         match self.open_row.take() {
             Some((line, row)) if line == contents.last_line && may_be_cut => {
-                contents.notes.skip(line, &row)
+                contents.notes.skip(line, &row);
             }
             Some((line, row)) => return Err(Fault::OpenQuote { row: quoted(&row) }.at(line)),
             None => {}

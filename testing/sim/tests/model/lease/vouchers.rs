@@ -54,7 +54,7 @@ impl Leases {
         let voter_config = if unbound { Epoch::FIRST } else { voter_config };
         let storage = self.identity(voter).storage;
         self.act(state, holder, |quorum| {
-            quorum.handle_voucher(storage, voter_config, length, sent)
+            quorum.handle_voucher(storage, voter_config, length, sent);
         });
     }
 
