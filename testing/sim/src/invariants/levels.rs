@@ -329,7 +329,11 @@ impl Reading<'_> {
         // pause.
         let is_in_backlog =
             self.reader.late_at == self.world.now && self.is_new(self.answers.heartbeat);
-        let regains_trust = (!before.is_trusted || is_in_backlog)
+        // One batch can also withdraw the reports against a member that is heard, and bring new
+        // ones. The level then begins again at the threshold.
+        let is_accused_anew = self.level.is_some_and(|level| level.value == THRESHOLD)
+            && self.answers.heartbeat + 2 * self.world.interval() > self.world.now;
+        let regains_trust = (!before.is_trusted || is_in_backlog || is_accused_anew)
             && self.member.is_some_and(|it| it.opinion == Some(Opinion::Trust));
         let would_answer = self.runs() && self.world.network.connects(self.host, self.target);
         (is_cleared || regains_trust)
