@@ -48,9 +48,9 @@ async fn work(node: Node, job: String, owner: Incarnation) -> Result<(), Stopped
     loop {
         // After a long pause, the node's own clock tells it at once that it is out of quorum. By
         // the time it is in quorum again, it has a new incarnation if it was declared dead.
-        if node.quorum_status() == QuorumStatus::InQuorum
-            && node.identity().await?.incarnation == owner
-        {
+        let is_cut_off =
+            matches!(node.quorum_status(), QuorumStatus::Isolated | QuorumStatus::Evicted);
+        if !is_cut_off && node.identity().await?.incarnation == owner {
             // One step of your job's real work goes here.
             println!("works on {job}");
         }
