@@ -159,7 +159,7 @@ impl Collector {
         }
     }
 
-    /// Replaces the node's suspicion levels. [`ask`](Self::ask) includes this.
+    /// Replaces the node's suspicion levels. [`poll`](Self::poll) includes this.
     pub fn set_levels(&mut self, levels: BTreeMap<NodeId, f64>) {
         self.levels = levels;
     }

@@ -5,7 +5,7 @@
 //! HTTP server. The server
 //!
 //! 1. answers `GET` requests for the files, each with the [`HEADERS`];
-//! 2. passes the node's events to a [`Collector`], and has it [poll](Collector::ask) the node about
+//! 2. passes the node's events to a [`Collector`], and has it [poll](Collector::poll) the node about
 //!    once a second;
 //! 3. sends [overviews](Collector::picture) as JSON in a stream of server-sent events, at
 //!    [`STREAM`].

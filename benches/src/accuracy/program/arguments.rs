@@ -40,7 +40,7 @@ pub struct Arguments {
     columns: Option<Columns>,
 
     /// A regular expression for the heartbeats in a log, with the same roles as named groups, as in
-    /// 'PINGREQ from (?<client>\S+)'. Without a group `time`, the line's first timestamp is used
+    /// `PINGREQ from (?<client>\S+)`. Without a group `time`, the line's first timestamp is used
     #[arg(
         long,
         value_name = "REGEX",
