@@ -17,6 +17,7 @@ use zeroize::Zeroizing;
 use super::command::{Command, KeyFileResult, KeyRequest, ReloadReply};
 use super::error::KeyFileError;
 use crate::core::crypto::{Entry, Keys};
+#[cfg(unix)]
 use crate::log;
 
 /// How often the file is read again. Less wakes an idle process more often, and more slows each

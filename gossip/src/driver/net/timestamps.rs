@@ -9,6 +9,7 @@ pub(crate) use system::Stamps;
 pub(super) use system::address;
 
 use super::batch::Batch;
+#[cfg(target_os = "linux")]
 use crate::log;
 
 #[cfg(target_os = "linux")]
