@@ -228,9 +228,9 @@ settings! {
     /// Sets the largest relative error that the rate of any node's monotonic clock may have.
     /// Default 10⁻³; 10⁻³ to 0.1.
     ///
-    /// On Linux the default is ten times the usual error, because one of the two clocks that a node
-    /// reads is never slewed. Elsewhere, raise it if your time daemon slews clocks by more than
-    /// that.
+    /// On Linux and macOS the default is ten times the usual error, because one of the two clocks
+    /// that a node reads is never slewed. Elsewhere, raise it if your time daemon slews clocks by
+    /// more than that.
     clock_drift_max: f64 = 1e-3, check number(1e-3, 0.1);
 
     /// Sets how far a wall clock may be from the cluster time before it is reported as wrong

@@ -174,8 +174,8 @@ impl Builder {
     }
 
     /// Sets the machine that the node runs on, so that [automatically
-    /// chosen](crate::ConfigBuilder::auto_voters) voters do not share one. Default: none, and the
-    /// node counts as alone on its host.
+    /// chosen](crate::ConfigBuilder::auto_voters) voters are spread over machines. Default: none,
+    /// and the node counts as alone on its host.
     pub fn host(self, host: impl Into<String>) -> Self {
         self.reserved(Metadata::HOST, non_empty(host.into()))
     }

@@ -24,20 +24,16 @@ fn headline_figures() {
             seconds(silent.median("out of pools median")),
         ),
         (
-            "time until every node stops routing to a killed process",
-            seconds(killed.median("no work median")),
-        ),
-        (
-            "time until every node knows that a killed process is dead",
-            seconds(killed.median("dead for all median")),
-        ),
-        (
-            "time until every node stops routing to an unresponsive host",
-            seconds(silent.median("no work median")),
+            "time until every default pool has removed a killed process",
+            seconds(killed.median("out of pools median")),
         ),
         (
             "time until every node knows that an unresponsive host is dead",
             seconds(silent.median("dead for all median")),
+        ),
+        (
+            "time until every node knows that a killed process is dead",
+            seconds(killed.median("dead for all median")),
         ),
         (
             "time until another node holds the lease of a killed process",
