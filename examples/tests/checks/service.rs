@@ -6,7 +6,7 @@ use std::path::PathBuf;
 use std::process::Command;
 use std::time::{Duration, Instant};
 
-use fleet::Fleet;
+use fleet::{Fleet, Printed};
 use serde_json::{Value, json};
 
 fn program() -> PathBuf {
@@ -21,6 +21,42 @@ fn it_keeps_its_jobs_and_requests_through_a_rolling_restart_a_crash_and_pauses()
     assert_eq!(text.matches("has left").count(), 5, "{text}");
     assert!(text.contains("✓ 0 of ") && text.contains(": Dead"), "{text}");
     assert!(text.contains("✓ no job is lost"), "{text}");
+}
+
+/// Starts a node that would drain for an hour, and signals it until it ends. Returns its log.
+fn log_of_an_interrupted_drain(filter: &str) -> String {
+    let addrs =
+        Vec::from_iter(fleet::free_addrs(3).expect("ports").iter().map(|it| it.to_string()));
+    let mut command = Command::new(program());
+    command.env("RUST_LOG", filter).args(["node", "--name", "n1", "--drain-ms", "3600000"]);
+    command.args(["--bind", &addrs[0], "--api", &addrs[1], "--ledger", &addrs[2]]);
+    let mut fleet = Fleet::new(1);
+    fleet.start(0, command).expect("starts");
+
+    let deadline = Instant::now() + Duration::from_secs(20);
+    let mut get = Command::new(program());
+    get.args(["get", &addrs[1], "key"]);
+    while !get.output().expect("starts").status.success() {
+        assert!(Instant::now() < deadline, "the node does not serve");
+    }
+
+    let mut log = String::new();
+    while !log.contains("stopped by a second signal") {
+        assert!(Instant::now() < deadline, "{log}");
+        match fleet.hear(Duration::from_millis(50)).map(|heard| heard.what) {
+            Some(Printed::Complaint(line)) => log += &line,
+            Some(_) => {}
+            // Signals that arrive together count as one. This fails once the node has ended.
+            None => _ = fleet.terminate(0),
+        }
+    }
+    log
+}
+
+#[test]
+fn a_second_signal_ends_the_drain_and_rust_log_filters_the_log() {
+    assert!(log_of_an_interrupted_drain("gossip=info").contains("INFO"));
+    assert!(!log_of_an_interrupted_drain("error").contains("INFO"));
 }
 
 /// Sends a request to the ledger, as soon as that listens.
