@@ -160,10 +160,11 @@ impl Node {
     ///
     /// The call scans all members. To route requests, build a pool once instead.
     pub async fn workers(&self) -> Result<Vec<Member>, Stopped> {
-        let (pool, own) = (self.pool().build_unchecked().await?.snapshot(), self.id().clone());
+        let has_joined = self.shared.status.borrow().ready;
         self.ask(move |core, _| {
-            let others = pool.iter().filter(|peer| *peer.id() != own);
-            others.filter_map(|peer| core.member(peer.id())).collect()
+            let mut members = if has_joined { core.members_of_default_pool() } else { Vec::new() };
+            members.retain(|member| member.record.identity.id != core.identity().id);
+            members
         })
         .await
     }

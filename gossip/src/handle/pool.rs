@@ -75,10 +75,6 @@ impl PoolBuilder {
     /// [`NodeError::Metadata`] if a condition has a key or a value that no member could have.
     pub async fn build(self) -> Result<Pool, NodeError> {
         self.filter.check()?;
-        Ok(self.build_unchecked().await?)
-    }
-
-    pub(super) async fn build_unchecked(self) -> Result<Pool, Stopped> {
         let Self { node, filter, hold } = self;
         let tracker = Box::new(match hold {
             Some(hold) => Tracker::new(node.id().clone(), filter, hold),

@@ -87,6 +87,14 @@ pub(crate) struct Candidate {
     pub(crate) awaits_reply: bool,
 }
 
+impl Candidate {
+    /// Whether a pool may add the member. The hold time only keeps members in. A suspected one is
+    /// not added, and neither is one that may still be down, because its keys would move twice.
+    pub(crate) fn may_be_added(&self) -> bool {
+        self.record.status == Status::Running && self.is_routable && !self.awaits_reply
+    }
+}
+
 impl From<Member> for Candidate {
     fn from(member: Member) -> Self {
         Self {

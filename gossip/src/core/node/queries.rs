@@ -86,12 +86,34 @@ impl Node {
 
     /// All members, each with the health rule's decision on whether to route to it.
     pub(crate) fn pool_candidates(&self) -> impl Iterator<Item = Candidate> {
+        self.assessed_candidates().map(|(candidate, ..)| candidate)
+    }
+
+    /// The members that a new default pool would have, without the cost of placing its keys.
+    #[cfg(feature = "tokio")]
+    pub(crate) fn members_of_default_pool(&self) -> Vec<Member> {
+        use crate::core::pool::{Filter, HOLD_DEFAULT, exclusion_test};
+
+        let filter = Filter::default();
+        let added = self
+            .assessed_candidates()
+            .filter(|(it, ..)| it.may_be_added() && filter.matches(&it.record.metadata));
+        let mut members =
+            Vec::from_iter(added.map(|(_, key, slot, found)| self.member_of(key, slot, found)));
+        let metadata = Vec::from_iter(members.iter().map(|it| &it.record.metadata));
+        let exclusion = exclusion_test(&metadata, HOLD_DEFAULT);
+        members.retain(|it| exclusion(&it.record.metadata).is_none());
+        members
+    }
+
+    fn assessed_candidates(&self) -> impl Iterator<Item = (Candidate, Key, &Slot, Assessment)> {
         let reader = self.evidence_reader();
         self.membership.members.iter_listed().map(move |(key, slot)| {
             let found = self.health.assess(&reader, key, slot);
             let Assessment { is_routable, is_gone, .. } = found;
             let awaits_reply = self.health.awaits_reply(&reader, key, found);
-            Candidate { record: slot.record.clone(), is_routable, is_gone, awaits_reply }
+            let record = slot.record.clone();
+            (Candidate { record, is_routable, is_gone, awaits_reply }, key, slot, found)
         })
     }
 

@@ -132,13 +132,12 @@ impl Tracker {
     fn on_member(&mut self, now: Duration, member: Candidate, has_ended: bool) -> bool {
         let is_wanted =
             member.record.status == Status::Running && self.filter.matches(&member.record.metadata);
-        let Candidate { record, is_routable, is_gone, awaits_reply } = member;
+        let may_be_added = member.may_be_added();
+        let Candidate { record, is_routable, is_gone, .. } = member;
         let peer = Peer::from(record);
 
         let Some(entry) = self.entries.get_mut(peer.id()) else {
-            // The hold time only keeps members in. A suspected one is not added, and neither is one
-            // that may still be down, because its keys would move twice.
-            if !is_wanted || !is_routable || awaits_reply {
+            if !is_wanted || !may_be_added {
                 return false;
             }
             let id = peer.id().clone();

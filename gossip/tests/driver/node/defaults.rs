@@ -20,6 +20,7 @@ async fn a_pool_is_empty_until_the_node_has_joined_but_not_when_it_rejoins() -> 
     network.partition(&["late"]);
     let late = host.builder().start().await?;
     let pool = late.pool().build().await?;
+    assert!(late.workers().await?.is_empty());
     sleep(10 * SECOND).await;
     assert!(pool.snapshot().is_empty());
     network.heal();
@@ -40,10 +41,18 @@ async fn a_pool_is_empty_until_the_node_has_joined_but_not_when_it_rejoins() -> 
 #[tokio::test(start_paused = true)]
 async fn workers_are_the_other_members_of_a_default_pool() -> Outcome {
     let network = Network::new(1);
-    let nodes = network.start_cluster_without_voters(4).await?;
+    let nodes = network.start_cluster_without_voters(5).await?;
     nodes[1].set_draining(true).await?;
     nodes[2].set_ready(false).await?;
-    sleep(SECOND).await;
+    let flapping = network.host("n5");
+    for _ in 0..2 {
+        sleep(5 * SECOND).await;
+        flapping.pause();
+        sleep(2 * SECOND).await;
+        flapping.resume();
+    }
+    sleep(5 * SECOND).await;
+    assert!(nodes[0].member(nodes[4].id()).await?.is_some_and(|it| it.takes_work()));
     let workers = nodes[0].workers().await?;
     assert_eq!(Vec::from_iter(workers.iter().map(|it| &it.record.identity.id)), [nodes[3].id()]);
     Ok(())
