@@ -52,7 +52,6 @@ mod with_store;
 
 pub(crate) use handover::QuorumHandover;
 pub use hard_state::Durable;
-pub use leases::holder::Wanted;
 pub use machine::Quorum;
 pub(crate) use settings::LeaseConstraints;
 pub(crate) use store::{Mismatch, Situation, StoreEngine, read_period, record};
@@ -74,6 +73,7 @@ pub use {
     },
     hard_state::{HardState, StorageState},
     inspect::Load,
+    leases::holder::Wanted,
     machine::Start,
     message::{Envelope, Message, Recipient, RequestKind},
     observations::{Observation, Observations},
