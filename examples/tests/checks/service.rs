@@ -46,7 +46,8 @@ fn log_of_an_interrupted_drain(filter: &str) -> String {
         match fleet.hear(Duration::from_millis(50)).map(|heard| heard.what) {
             Some(Printed::Complaint(line)) => log += &line,
             Some(_) => {}
-            // Signals that arrive together count as one. This fails once the node has ended.
+            // Signals that arrive together count as one, so keep sending them. Sending fails once
+            // the node has ended, which is expected.
             None => _ = fleet.terminate(0),
         }
     }
