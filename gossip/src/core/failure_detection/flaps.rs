@@ -252,7 +252,12 @@ impl Flaps {
             // The neighbours that have worked since can be lost in the next one.
             oldest = oldest.max(self.ignores_before);
         }
-        let witnesses = || neighbours().filter(|peer| peer.acks.advanced_at() >= Some(oldest));
+        let is_witness = |peer: &&Peer| {
+            // A neighbour that is added again brings its last round trip along, however old.
+            let added = peer.silence.added_at().saturating_sub(intervals(cx, NOTICE_INTERVALS));
+            peer.acks.advanced_at() >= Some(oldest.max(added))
+        };
+        let witnesses = || neighbours().filter(is_witness);
         let lost = || witnesses().filter_map(|peer| Lost::of(cx, known, peer, self.ignores_before));
         let Some(began) = lost().map(|lost| lost.since).max() else { return };
         // On rings the neighbours are a sample, of which this node is no part.

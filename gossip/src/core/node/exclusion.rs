@@ -2,6 +2,7 @@
 //! members that pools keep out for that.
 
 use std::collections::BTreeMap;
+use std::net::SocketAddr;
 use std::time::Duration;
 
 use super::Node;
@@ -11,7 +12,7 @@ use crate::core::pool::{Filter, HOLD_DEFAULT, exclusion_test};
 use crate::core::types::exclusion::Exclusion;
 use crate::core::types::identity::{InstanceId, Key, NodeId};
 use crate::core::types::metadata::Metadata;
-use crate::wire::{Head, Item};
+use crate::wire::{Head, Item, Tag};
 
 /// How often a partially connected node renews its record, to show that it runs.
 const RENEWAL_INTERVALS: u64 = 20;
@@ -100,10 +101,24 @@ impl Node {
             && let Some(key) = self.membership.members.by_instance(sender)
             && let Some(slot) = self.membership.members.listed(key)
         {
-            let (addr, tag) = route_to(&slot.record);
-            let items = [Item::Record(self.record().clone())];
-            self.cx.send(addr, tag, &Head::Delta, &items);
+            self.send_own_record(route_to(&slot.record));
         }
+    }
+
+    /// The same for a prober that this node has forgotten. It is warned after the outage too, because
+    /// the record that is sent at the end goes only to members.
+    pub(super) fn warn_forgotten_prober(&mut self, sender: InstanceId, origin: Key) {
+        if let Some(mark) = self.membership.members.unreachable().tombstone(origin)
+            && mark.instance == sender
+            && self.says_flapping()
+        {
+            self.send_own_record((mark.addr, sender.tag()));
+        }
+    }
+
+    fn send_own_record(&mut self, (addr, tag): (SocketAddr, Tag)) {
+        let items = [Item::Record(self.record().clone())];
+        self.cx.send(addr, tag, &Head::Delta, &items);
     }
 
     pub(super) fn note_round_trip(&mut self, key: Key) {

@@ -53,6 +53,7 @@ impl Node {
 
     fn answer_probe(&mut self, Unanswered { nonce, origin, sender, addr }: Unanswered) {
         self.warn_of_flapping(sender);
+        self.warn_forgotten_prober(sender, origin);
         self.cx.send(addr, sender.tag(), &Head::Pong { nonce, origin }, &[]);
     }
 }

@@ -18,6 +18,7 @@ mod clocks;
 mod cluster_version;
 mod detection_time;
 mod exits;
+mod flapping_and_forgetting;
 mod floating_source;
 mod frequent_stalls;
 mod full_disks;
