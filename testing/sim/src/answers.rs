@@ -29,12 +29,14 @@ pub struct LastAnswers {
 }
 
 impl Answers {
-    /// Records a datagram that a host has read.
+    /// Records a datagram that a host has read. A heartbeat that its node has ignored, such as one
+    /// from a stranger, is no answer. Its acknowledgement is still new when the next repeats it.
     pub(crate) fn record(
         &mut self,
         config: &Config,
         (host, own): (usize, &Identity),
         bytes: &[u8],
+        is_accepted_heartbeat: bool,
         now: Nanos,
     ) {
         let Ok(frame) = decode(config, bytes, &mut Vec::new()) else { return };
@@ -56,6 +58,7 @@ impl Answers {
                 last.heartbeat = now;
                 let (tag, newest) = last.acknowledged;
                 if let Some(ack) = beat.ack.filter(|ack| tag != frame.to || ack.seq.get() > newest)
+                    && is_accepted_heartbeat
                 {
                     *last =
                         LastAnswers { any: now, acknowledged: (frame.to, ack.seq.get()), ..*last };

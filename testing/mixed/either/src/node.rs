@@ -213,7 +213,12 @@ impl Node {
 
     pub fn counters(&self) -> Counters {
         let rejected = split!(self, node => node.counters().rejected_all(), node.rejected_all());
-        Counters { rejected, pauses: split!(self, node => node.counters().pauses, 0) }
+        let pauses = split!(self, node => node.counters().pauses, 0);
+        Counters {
+            rejected,
+            pauses,
+            heartbeats: split!(self, node => node.counters().heartbeats, 0),
+        }
     }
 
     /// The release's cluster time cannot be converted to today's type.
@@ -308,8 +313,9 @@ impl Node {
 #[derive(Debug, Clone, Copy)]
 pub struct Counters {
     rejected: u64,
-    /// Zero for the release, whose levels are not checked.
+    /// These two are zero for the release, whose levels are not checked.
     pub pauses: u64,
+    pub heartbeats: u64,
 }
 
 impl Counters {

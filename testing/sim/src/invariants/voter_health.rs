@@ -7,6 +7,7 @@ use gossip::member::StorageId;
 
 use super::Check;
 use crate::Nanos;
+use crate::host::Host;
 use crate::world::World;
 
 /// How many lease lengths a node has to notice that a voter is lost.
@@ -21,6 +22,8 @@ pub struct NoFalseSpareVoter(BTreeMap<usize, LostVoters>);
 #[derive(Debug, Clone, Default)]
 struct LostVoters {
     since: BTreeMap<StorageId, Nanos>,
+    /// When each voter last had a link to the host.
+    linked_at: BTreeMap<StorageId, Nanos>,
     checked: Nanos,
 }
 
@@ -41,14 +44,29 @@ impl Check for NoFalseSpareVoter {
 
         let voters = &view.voter_config.voters;
         lost.since.retain(|voter, _| voters.get(voter).is_some());
+        let lease = view.lease_length.get().as_nanos() as Nanos;
         for voter in voters.keys() {
-            if can_vouch(world, voter, host) {
+            let index = world.hosts.iter().position(|host| host.disk == *voter);
+            let works = index.is_some_and(|index| works(&world.hosts[index]));
+            let is_linked = index.is_some_and(|index| world.network.connects(index, host));
+            if is_linked {
+                lost.linked_at.insert(*voter, world.now);
+            }
+            if works && is_linked {
                 lost.since.remove(voter);
-            } else {
-                lost.since.entry(*voter).or_insert(world.now);
+                continue;
+            }
+            let since = lost.since.entry(*voter).or_insert(world.now);
+            // A link may fail in one direction only. A voter that recovers soon afterwards can still
+            // vouch for the last heartbeat that it got, so its loss counts from that failure.
+            if let Some(&linked_at) = lost.linked_at.get(voter)
+                && works
+                && world.now < linked_at + lease
+            {
+                *since = linked_at.max(*since);
             }
         }
-        let limit = LEASES_TO_NOTICE * view.lease_length.get().as_nanos() as Nanos;
+        let limit = LEASES_TO_NOTICE * lease;
         let count = lost.since.values().filter(|&&since| world.now >= since + limit).count();
         if 2 * count > voters.len()
             && let Some(health) = node.voter_health()
@@ -60,8 +78,6 @@ impl Check for NoFalseSpareVoter {
     }
 }
 
-fn can_vouch(world: &World, voter: &StorageId, receiver: usize) -> bool {
-    let Some(index) = world.hosts.iter().position(|host| host.disk == *voter) else { return false };
-    let host = &world.hosts[index];
-    host.is_up() && !host.paused && !host.write_failed && world.network.connects(index, receiver)
+fn works(voter: &Host) -> bool {
+    voter.is_up() && !voter.paused && !voter.write_failed
 }

@@ -53,17 +53,23 @@ impl World {
                 .map_or(Ok(packet.bytes.len()), |of| of.open(&mut packet.bytes));
             // A datagram that is rejected here never reaches the node.
             let Ok(len) = opened else { continue };
-            if self.observers.records_heartbeats
-                && let Some(node) = &host.node
-            {
-                let reader = (index, node.identity());
-                self.observers.answers.record(&self.config, reader, &packet.bytes[..len], self.now);
-            }
             let ago = now.wall.zip(packet.stamp).map(|(wall, stamp)| wall.saturating_sub(stamp));
             let arrived = now.boot.saturating_sub(ago.unwrap_or_default()).max(last_read);
             if let Some(node) = &mut host.node {
-                let version = node.record().version;
-                node.handle_arrived(now, arrived, packet.from, &packet.bytes[..len]);
+                let (bytes, version) = (&packet.bytes[..len], node.record().version);
+                let heartbeats = node.counters().heartbeats;
+                node.handle_arrived(now, arrived, packet.from, bytes);
+                if self.observers.records_heartbeats {
+                    let reader = (index, node.identity());
+                    let is_accepted = node.counters().heartbeats > heartbeats;
+                    self.observers.answers.record(
+                        &self.config,
+                        reader,
+                        bytes,
+                        is_accepted,
+                        self.now,
+                    );
+                }
                 if node.record().version != version {
                     host.records_in_batches.push(node.record().clone());
                 }

@@ -14,6 +14,7 @@ use crate::invariants::pool_rules::{PoolRules, ROLE, is_active};
 use crate::network::Rule;
 use crate::rng::Rng;
 use crate::run::{Begun, Failure, Run};
+use crate::world::World;
 use crate::{MS, Nanos};
 
 /// The pools stop changing this soon after a fault has begun.
@@ -134,7 +135,7 @@ impl<'a, 'b> Stage<'a, 'b> {
             if tick >= SETTLE_TICKS {
                 for zone in [small, large] {
                     // A member whose zone was evicted around it has only one path.
-                    if zone.iter().filter(|&&host| is_active(&world.hosts[host])).count() > 1 {
+                    if zone.iter().filter(|&&host| !is_evicted(world, host, bridge)).count() > 1 {
                         rules.violate("one side", rules.lacks(world, zone, zone));
                         rules.violate("one side", rules.lacks(world, &[bridge], zone));
                     }
@@ -344,4 +345,15 @@ impl<'a, 'b> Stage<'a, 'b> {
         let is_theirs = |disk: &_| hosts.iter().any(|&host| world.hosts[host].disk == *disk);
         world.view(hosts[0]).is_some_and(|view| view.voter_config.majority(is_theirs))
     }
+}
+
+/// Whether a host is evicted. Behind a bridge it can learn that long after the bridge has.
+fn is_evicted(world: &World, host: usize, bridge: usize) -> bool {
+    let host = &world.hosts[host];
+    let has_tombstone = host
+        .node
+        .as_ref()
+        .zip(world.view(bridge))
+        .is_some_and(|(node, view)| view.has_tombstone(&host.id, node.identity().incarnation));
+    has_tombstone || !is_active(host)
 }
