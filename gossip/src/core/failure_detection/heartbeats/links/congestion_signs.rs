@@ -51,7 +51,9 @@ impl Detection {
         let sent_at = |seq| self.schedule.sent_at(seq, peer.turn, interval).map(|sent| sent.boot);
         // An outage or a local pause makes heartbeats late too.
         let lately = cx.now.boot.saturating_sub(WORKING_INTERVALS * interval);
-        if sent_at(ack.seq.get()) < Some(lately.max(self.local_health.accounted())) {
+        let is_old = sent_at(ack.seq.get()) < Some(lately.max(self.local_health.accounted()));
+        // The first round trip after an outage says nothing about the present load either.
+        if is_old || !has_working_link(cx, peer) {
             peer.losses.take_unacknowledged();
             return;
         }
