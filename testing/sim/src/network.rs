@@ -151,11 +151,15 @@ impl Network {
 
     /// Whether no rule cuts the link between two hosts, in either direction.
     pub fn connects(&self, one: usize, other: usize) -> bool {
+        self.carries(one, other) && self.carries(other, one)
+    }
+
+    /// The same for one direction.
+    pub(crate) fn carries(&self, from: usize, to: usize) -> bool {
         self.rules.iter().all(|(_, rule)| match rule {
-            Rule::Partition(side) => side.contains(&one) == side.contains(&other),
+            Rule::Partition(side) => side.contains(&from) == side.contains(&to),
             Rule::OneWay(sources, sinks) | Rule::Reject(sources, sinks) => {
-                let cuts = |from, to| sources.contains(from) && sinks.contains(to);
-                one == other || !(cuts(&one, &other) || cuts(&other, &one))
+                from == to || !(sources.contains(&from) && sinks.contains(&to))
             }
             _ => true,
         })

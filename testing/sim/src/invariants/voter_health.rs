@@ -57,10 +57,12 @@ impl Check for NoFalseSpareVoter {
                 continue;
             }
             let since = lost.since.entry(*voter).or_insert(world.now);
-            // A link may fail in one direction only. A voter that recovers soon afterwards can still
-            // vouch for the last heartbeat that it got, so its loss counts from that failure.
+            // If only the direction towards the voter has failed, and the voter recovers within a
+            // lease length, it can still vouch for the last heartbeat that it got. It then counts
+            // as lost only since the link failed.
             if let Some(&linked_at) = lost.linked_at.get(voter)
                 && works
+                && index.is_some_and(|index| world.network.carries(index, host))
                 && world.now < linked_at + lease
             {
                 *since = linked_at.max(*since);
