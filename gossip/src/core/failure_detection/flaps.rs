@@ -253,7 +253,8 @@ impl Flaps {
             oldest = oldest.max(self.ignores_before);
         }
         let is_witness = |peer: &&Peer| {
-            // A neighbour that is added again brings its last round trip along, however old.
+            // A neighbour that is added again keeps the time of its last round trip. If that was
+            // long before, the link was already broken.
             let added = peer.silence.added_at().saturating_sub(intervals(cx, NOTICE_INTERVALS));
             peer.acks.advanced_at() >= Some(oldest.max(added))
         };

@@ -28,10 +28,12 @@ fn watch(scenario: &Scenario, from: u64, mut check: impl FnMut(&World)) {
     }
 }
 
-/// Whether a host lists the member as flapping, if it would give it work otherwise.
-fn takes_for_flapping(world: &World, host: usize) -> Option<bool> {
-    let member = world.hosts[host].node.as_ref()?.member(&world.hosts[MEMBER].id)?;
-    member.takes_work().then(|| member.record.metadata.value(Metadata::FLAPPING).is_some())
+/// Whether a host trusts the member without knowing that it is flapping.
+fn trusts_unwarned(world: &World, host: usize) -> bool {
+    let node = world.hosts[host].node.as_ref().expect("it runs");
+    node.member(&world.hosts[MEMBER].id).is_some_and(|member| {
+        member.takes_work() && member.record.metadata.value(Metadata::FLAPPING).is_none()
+    })
 }
 
 /// A deaf member forgets the others a little sooner than they forget it.
@@ -42,7 +44,7 @@ fn a_forgotten_member_learns_of_the_flapping_before_it_trusts_again() {
         let outage = Fault::Net(Rule::LossTo(MEMBER, 1.0));
         watch(&after_one_outage(seed).with(300, end, outage), end, |world| {
             for host in 0..HOSTS {
-                assert_ne!(takes_for_flapping(world, host), Some(false), "seed {seed}, n{host}");
+                assert!(!trusts_unwarned(world, host), "seed {seed}, n{host}");
             }
         });
     }
@@ -58,7 +60,7 @@ fn links_that_broke_long_ago_are_no_new_outage() {
             .with(300, 1_100, Fault::Net(Rule::OneWay(vec![MEMBER], lost.clone())))
             .with(300, 1_100, Fault::Net(Rule::OneWay(lost, vec![MEMBER])))
             .with(700, 730, Fault::Net(Rule::Loss(1.0)));
-        // The loss of the links keeps it out for 590 intervals.
+        // Losing the links is its second outage, so it is rightly flapping until interval 890.
         watch(&scenario, 900, |world| {
             let member = world.hosts[MEMBER].node.as_ref().expect("it runs");
             assert_eq!(member.record().metadata.value(Metadata::FLAPPING), None, "seed {seed}");
