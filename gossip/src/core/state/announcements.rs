@@ -19,6 +19,11 @@ use crate::core::types::identity::{InstanceId, Key};
 use crate::wire::StateSummary;
 use crate::wire::state::{Lane, Message, Offer, Offered};
 
+/// Reports of missing versions are at least this many round trips apart. On a congested link all
+/// copies are behind, and frequent reports would leave no room for the transfers. Up to a round
+/// trip of 250 ms, this delays no report.
+const ROUND_TRIPS_PER_REPORT: u32 = 4;
+
 pub(super) type Links = BTreeMap<InstanceId, Link>;
 
 /// Where a neighbour is, seen from this node. Sources are preferred in this order.
@@ -51,6 +56,8 @@ pub(super) struct Link {
     push_due: bool,
     /// The versions that the neighbour is to be told this node does not get.
     missing_due: Vec<Offered>,
+    /// The earliest time of the next such report.
+    report_at: Duration,
     /// The version of this node's own state that the neighbour is known to have.
     confirmed: u64,
     /// The neighbour's changes up to this number include no version that is yet to be confirmed.
@@ -221,9 +228,18 @@ impl Link {
         self.push_due = true;
     }
 
-    /// Has the next [`poll`](Self::poll) report versions that this node does not get.
-    pub(super) fn schedule_missing(&mut self, copies: &[Offered]) {
-        self.missing_due = copies.to_vec();
+    /// Has the next [`poll`](Self::poll) report versions that this node does not get, unless the
+    /// last report is too recent for this link.
+    pub(super) fn schedule_missing(&mut self, now: Duration, copies: &[Offered]) {
+        if now >= self.report_at {
+            self.report_at = now + self.report_gap();
+            self.missing_due = copies.to_vec();
+        }
+    }
+
+    /// The least time between two reports of missing versions on this link, in either direction.
+    pub(super) fn report_gap(&self) -> Duration {
+        ROUND_TRIPS_PER_REPORT * self.round_trip.of_heartbeats()
     }
 
     /// Skips all changes so far, unless the neighbour may lack one that it has not been offered.

@@ -14,6 +14,8 @@ pub(super) struct RoundTrip {
     estimate: Option<(Duration, Duration)>,
     /// The shortest round trip, which is taken to include no queueing.
     base: Option<Duration>,
+    /// The present round trip of heartbeats.
+    of_heartbeats: Duration,
 }
 
 impl RoundTrip {
@@ -40,8 +42,17 @@ impl RoundTrip {
         sample - base
     }
 
-    pub(super) fn is_known(&self) -> bool {
-        self.estimate.is_some()
+    /// Takes the present round trip of heartbeats. It is also the first sample, so that the first
+    /// pull has a fitting timeout.
+    pub(super) fn follow_heartbeats(&mut self, round_trip: Duration) {
+        if self.estimate.is_none() {
+            self.record(round_trip);
+        }
+        self.of_heartbeats = round_trip;
+    }
+
+    pub(super) fn of_heartbeats(&self) -> Duration {
+        self.of_heartbeats
     }
 
     pub(super) fn mean(&self) -> Duration {
@@ -49,9 +60,13 @@ impl RoundTrip {
     }
 
     /// After how long a request counts as lost.
+    ///
+    /// Only the pieces of a running transfer update the estimate. If the round trip grew so much
+    /// that each transfer was given up before its first piece, the estimate alone would stay too
+    /// short for ever, and the repeated pulls would keep the queue full.
     pub(super) fn timeout(&self) -> Duration {
         let margin = self.estimate.map_or(Self::INITIAL, |(_, deviation)| 4 * deviation);
-        self.mean() + margin.max(Self::MARGIN_MIN)
+        self.mean().max(self.of_heartbeats) + margin.max(Self::MARGIN_MIN)
     }
 
     /// Measures the base anew, because the route may have become longer.

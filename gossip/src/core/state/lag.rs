@@ -23,6 +23,8 @@ const STALLED_AFTER: Duration = Duration::from_secs(3);
 /// A version is reported as missing after this long without progress, and again. With less, reports
 /// would add to the load of a slow link. Each link that they cross takes this long.
 const REPORT_EVERY: Duration = Duration::from_secs(1);
+/// A report holds until this many more were due, so that a lost one does not make a copy flap.
+const REPORTS_AWAITED: u32 = 3;
 
 #[derive(Debug, Clone, Copy)]
 struct Lag {
@@ -54,7 +56,8 @@ impl Lag {
 #[derive(Debug, Clone, Default)]
 pub(super) struct Lags {
     lags: BTreeMap<Key, Lag>,
-    /// The newest version of each member that a neighbour has reported as missing, and when.
+    /// The newest version of each member that a neighbour has reported as missing, and until when
+    /// that report holds.
     reported: BTreeMap<Key, (Offered, Duration)>,
     report_at: Duration,
 }
@@ -79,17 +82,19 @@ impl Lags {
     pub(super) fn on_missing(
         &mut self,
         now: Duration,
+        from: &Link,
         copies: &[Offered],
         store: &Store,
         members: &impl Members,
     ) {
+        let holds_until = now + REPORTS_AWAITED * REPORT_EVERY.max(from.report_gap());
         for &copy in copies {
             if is_lacked(copy, store, members) {
-                let (known, at) = self.reported.entry(copy.at.owner).or_insert((copy, now));
+                let (known, until) = self.reported.entry(copy.at.owner).or_insert((copy, now));
                 if copy.at.version > known.at.version {
                     *known = copy;
                 }
-                *at = now;
+                *until = holds_until.max(*until);
             }
         }
     }
@@ -103,8 +108,7 @@ impl Lags {
         store: &mut Store,
         members: &impl Members,
     ) -> Vec<Offered> {
-        self.reported
-            .retain(|_, (copy, at)| now < *at + STALLED_AFTER && is_lacked(*copy, store, members));
+        self.reported.retain(|_, (copy, until)| now < *until && is_lacked(*copy, store, members));
         let newest = self.newest(links, store, members);
         let mut missing = Vec::new();
         for (_, lag) in self.lags.extract_if(.., |owner, _| !newest.contains_key(owner)) {

@@ -211,7 +211,7 @@ impl Replicator {
         // The neighbours know the new incarnation by another instance id, so they start their links
         // afresh too.
         self.links.clear();
-        self.uploads.tick(now, |_| false);
+        self.uploads.tick(now, |_| None);
         self.reviewed = None;
         self.rejoining_until = now + REJOIN_INTERVALS * self.interval;
         self.store.is_of(identity).then_some(self)
@@ -277,7 +277,9 @@ impl Replicator {
                     self.puller.on_piece(now, from, piece, &mut self.links, &mut self.stats);
                 self.may_pull |= has_ended;
             }
-            Message::Missing(copies) => self.lags.on_missing(now, copies, &self.store, cluster),
+            Message::Missing(copies) => {
+                self.lags.on_missing(now, link, copies, &self.store, cluster);
+            }
             Message::Cookie { cookie, is_echo: false } => link.return_path.on_challenge(*cookie),
             Message::Cookie { cookie, is_echo: true } => {
                 link.return_path.on_echo(*cookie, cluster.cookie(from));
@@ -290,7 +292,7 @@ impl Replicator {
     /// Follows changes of the neighbours and members. Call it once in each heartbeat interval.
     pub(crate) fn tick(&mut self, now: Duration, cluster: &impl Cluster) {
         self.update_links(cluster);
-        self.uploads.tick(now, |to| self.links.contains_key(&to));
+        self.uploads.tick(now, |to| Some(self.links.get(&to)?.round_trip.timeout()));
         let is_due = self.reviewed != Some(cluster.revision())
             || self.store.is_review_due()
             || self.review_at.is_some_and(|at| at <= now);
@@ -310,7 +312,7 @@ impl Replicator {
         let missing = self.lags.update(now, &self.links, &mut self.store, cluster);
         if !missing.is_empty() {
             for link in self.links.values_mut() {
-                link.schedule_missing(&missing);
+                link.schedule_missing(now, &missing);
             }
         }
         self.puller.start_express(now, &mut self.links, &mut self.lags, &self.store, cluster);
@@ -322,11 +324,8 @@ impl Replicator {
         for (instance, round_trip) in cluster.neighbours() {
             let link = self.links.entry(instance).or_insert_with(|| Link::new(self.store.latest()));
             link.zone = cluster.zone(instance);
-            // Heartbeats give the first estimate, so that the first pull has a fitting timeout.
-            if !link.round_trip.is_known()
-                && let Some(sample) = round_trip
-            {
-                link.round_trip.record(sample);
+            if let Some(round_trip) = round_trip {
+                link.round_trip.follow_heartbeats(round_trip);
             }
         }
     }

@@ -30,10 +30,14 @@ const QUEUED_MAX: usize = 1024;
 /// steps. Three times the default `state_rate` keeps the sender busy even with state that
 /// compresses well. A much higher rate would leave no pause between blocks.
 const COMPRESSION_RATE: usize = 48 << 20;
-/// How long a transfer is kept after its last request. It is above a receiver's longest usual
-/// timeout. With less, a transfer would start again after a few losses. With more, abandoned
-/// replies would use up [`REPLIES_MAX`].
+/// How long a transfer is kept after its last request, unless the link is slow. It is above a
+/// receiver's longest usual timeout. With less, a transfer would start again after a few losses.
+/// With more, abandoned replies would use up [`REPLIES_MAX`].
 const IDLE_MAX: Duration = Duration::from_secs(5);
+/// On a slow link, a transfer is kept for this many of the link's timeouts. In the smallest window,
+/// it waits for up to five turns of the receiver's other transfers, and a turn can take eight
+/// timeouts. If it were dropped meanwhile, the transfers would start again for ever.
+const IDLE_TIMEOUTS_MAX: u32 = 64;
 /// A pull whose number is less than this behind the present transfer was delayed. Numbers wrap and
 /// start at random, so one that is further behind is taken as new. Any value works that is far
 /// above the transfers during one delay, and far below 2³².
@@ -300,10 +304,13 @@ impl Uploads {
         }
     }
 
-    /// Drops the transfers that are idle, or whose receiver is no neighbour any more.
-    pub(super) fn tick(&mut self, now: Duration, is_neighbour: impl Fn(InstanceId) -> bool) {
-        self.uploads
-            .retain(|(to, _), upload| now < upload.asked_at + IDLE_MAX && is_neighbour(*to));
+    /// Drops the transfers that are idle, or whose receiver is no neighbour any more. `timeout`
+    /// gives the timeout of the link to a neighbour, and `None` for any other node.
+    pub(super) fn tick(&mut self, now: Duration, timeout: impl Fn(InstanceId) -> Option<Duration>) {
+        self.uploads.retain(|(to, _), upload| {
+            let Some(timeout) = timeout(*to) else { return false };
+            now < upload.asked_at + IDLE_MAX.max(IDLE_TIMEOUTS_MAX * timeout)
+        });
         self.drop_unused_replies();
     }
 

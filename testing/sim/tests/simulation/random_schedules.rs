@@ -57,7 +57,8 @@ fn rare_schedules_hold() {
 /// copy of an acknowledgement (3101904). Neighbours whose links broke long ago are added again
 /// (3102346). A flapping node has forgotten a member that probes it (3102711). Two members of an
 /// evicted zone learn of that late (3103286). Voters recover behind a one-way link (3103715).
-/// The end of a one-way outage must not be taken for congestion (3200887).
+/// The end of a one-way outage must not be taken for congestion (3200887). Transfers of state must
+/// not keep a shared link so full that the voters stop hearing a member (3300663).
 #[test]
 #[ignore = "slow: .ci/slow runs it"]
 fn schedules_with_several_rare_faults_hold() {
@@ -66,7 +67,7 @@ fn schedules_with_several_rare_faults_hold() {
         20_905, 770_137, 10_732, 30_061, 40_067, 30_175, 30_037, 40_119, 40_184, 40_504, 50_643,
         50_652, 61_078, 61_387, 61_546, 61_777, 62_128, 62_227, 62_275, 880_789, 880_425, 890_181,
         890_530, 890_601, 890_608, 890_304, 890_306, 910_936, 3_101_027, 3_101_904, 3_102_346,
-        3_102_711, 3_103_286, 3_103_715, 3_200_887,
+        3_102_711, 3_103_286, 3_103_715, 3_200_887, 3_300_663,
     ];
     for first in seeds {
         hold(Batch { first, count: 1, hosts_max: 30, recorded: false, writes: 0, threads: 1 });

@@ -19,7 +19,10 @@ use gossip_sim::network::Rule;
 use gossip_sim::rng::Rng;
 use gossip_sim::run::run;
 use gossip_sim::seeds::{first_seed, seed_count};
+use gossip_sim::traffic::HEADERS;
 use gossip_sim::world::{Step, World};
+
+use crate::support::{default_cluster, newest_view};
 
 fn node(world: &mut World, host: usize) -> &mut Node {
     world.hosts[host].node.as_mut().expect("it is up")
@@ -106,6 +109,34 @@ fn a_large_transfer_on_a_lossy_link_costs_no_suspicion_and_no_lease() {
         .map(|all| all.iter().map(|(_, copy)| copy.size()).sum::<usize>());
     assert_eq!((size, counted(&mut world)), (Some(3 * 300_036), suspicions));
     assert!(token.is_some() && node(&mut world, 3).quorum().holds(&lease) == token);
+}
+
+/// The nodes share a link that has three times the bandwidth of the idle cluster, and a queue of
+/// two seconds. The first pieces fill that queue. Neither repeated pulls nor the reports of missing
+/// versions may then keep it full.
+#[test]
+fn a_burst_of_writes_does_not_congest_a_slow_link_for_ever() {
+    let (hosts, len) = (30, 3000);
+    let mut world = default_cluster(hosts, 3, 1);
+    // With any state, the nodes measure their links while these are still idle.
+    (0..hosts).for_each(|host| write(&mut world, host, 8));
+    world.run_for(Duration::from_secs(20));
+    let sent = |world: &World| world.network.stats.bytes + HEADERS * world.network.stats.datagrams;
+    let before = sent(&world);
+    world.run_for(Duration::from_secs(10));
+    let idle_rate = (sent(&world) - before) as f64 / 10.0;
+
+    world.network.rules.push((0, Rule::SharedLink { rate: 3.0 * idle_rate, queue: 2000 * MS }));
+    (0..hosts).for_each(|host| write(&mut world, host, len));
+    let seconds_at_spare_rate = (hosts * (hosts - 1) * len) as f64 / (2.0 * idle_rate);
+    world.run_for(Duration::from_secs_f64(10.0 * seconds_at_spare_rate));
+    assert!(newest_view(&world).tombstones.is_empty(), "a running node was declared dead");
+    for host in 0..hosts {
+        for owner in 0..hosts {
+            let copy = copy_of(&world, host, owner);
+            assert_eq!(copy, Some((Status::Live, len)), "the copy of n{owner} on n{host}");
+        }
+    }
 }
 
 /// Returns the pull that node 1 sends for a write of node 0.

@@ -130,3 +130,21 @@ fn a_copy_is_stale_also_beyond_the_neighbours_of_an_owner_that_cannot_send() {
     net.run(5 * SECOND);
     assert_eq!((statuses(&net), net.messages), ([Status::Live; 3], messages));
 }
+
+/// The reports of the missing version are further apart than the time after which a copy is stale.
+#[test]
+fn a_copy_beyond_the_neighbours_of_its_owner_stays_stale_on_slow_links() {
+    let mut net = Net::new(3, 1, SECOND, &config(), 1);
+    net.write(0, &Batch::new().set("blob", ""));
+    net.converge();
+    // That write was reported as missing too. The next report is due four round trips later.
+    net.run(8 * SECOND);
+    net.narrow = vec![(0, 1)];
+    let blob = random_bytes(&mut net.rng, 5000);
+    net.write(0, &Batch::new().set("blob", blob));
+    net.run(7 * SECOND);
+    for _ in 0..40 {
+        assert_eq!(net.copy(2, 0).expect("known").status(), Status::Stale, "at {:?}", net.now);
+        net.run(500 * MS);
+    }
+}

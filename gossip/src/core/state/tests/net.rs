@@ -156,6 +156,14 @@ impl Net {
         }
     }
 
+    /// Changes the delay of all links, which the heartbeats show at once.
+    pub(super) fn change_delay(&mut self, delay: Duration) {
+        self.delay = delay;
+        for view in &mut self.views {
+            view.round_trip = 2 * delay;
+        }
+    }
+
     pub(super) fn write(&mut self, at: usize, batch: &Batch) -> u64 {
         let version = self.nodes[at].write(self.now, batch).expect("within the limits");
         self.drain(at);

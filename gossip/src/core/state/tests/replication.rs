@@ -392,6 +392,32 @@ fn a_link_that_drops_and_does_not_queue_causes_backoff() {
     );
 }
 
+/// With the timeouts of the shorter round trip, each transfer would end before its first piece.
+#[test]
+fn a_write_arrives_once_after_the_round_trip_has_grown() {
+    let mut net = Net::new(2, 1, MS, &config(), 1);
+    net.write(0, &blob(8));
+    net.converge();
+    net.change_delay(500 * MS);
+    net.run(SECOND);
+    net.write(0, &blob(20_000));
+    let (took, stats) = (net.converge(), net.nodes[1].stats());
+    assert!(took < 10 * SECOND && stats.transfers_failed == 0, "{took:?}, {stats:?}");
+    assert!(net.nodes[0].stats().sent_bytes < 21_000, "{:?}", net.nodes[0].stats());
+}
+
+/// Eight transfers share a window of two pieces, so each waits for four round trips of two seconds.
+#[test]
+fn transfers_that_wait_long_for_their_turn_do_not_start_again() {
+    let mut net = Net::new(9, 8, SECOND, &config(), 1);
+    net.nodes[0].set_receive_capacity(4);
+    for owner in 1..9 {
+        net.write(owner, &blob(20_000));
+    }
+    let (took, stats) = (net.converge(), net.nodes[0].stats());
+    assert!(stats.received_bytes < 8 * 21_000, "{took:?}, {stats:?}");
+}
+
 #[test]
 fn a_sender_keeps_to_its_rate() {
     let mut net = Net::new(2, 1, MS, &config().state_rate(500_000), 1);
