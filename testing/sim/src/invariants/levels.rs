@@ -7,7 +7,7 @@
 //! | lowered | It is below the threshold for a member that takes work or answers. |
 //! | accrues | From the threshold on, it falls only if the member answers or is back at work. |
 //! | slow | A node that hears nobody takes 30 intervals to read 3 more than the threshold. |
-//! | start | A process that has not joined gives no level from tombstones. |
+//! | start | A process that has not joined gives no level from the tombstone of a member that it has never listed. |
 //! | trust | No trust in an unreachable member is reported. |
 //! | healthy | `takes_work` is true for every member whose health is `Healthy`, including the node itself. |
 
@@ -16,7 +16,7 @@ use std::collections::BTreeMap;
 use gossip::core::Node;
 use gossip::member::BootId;
 use gossip::wire::InstanceId;
-use gossip::{Event, Member, Opinion, Status, SuspicionLevel, Verdict};
+use gossip::{Event, Member, NodeId, Opinion, Status, SuspicionLevel, Verdict};
 
 use super::check::Check;
 use crate::Nanos;
@@ -78,6 +78,9 @@ struct Moment {
 struct History {
     /// The instance that it has last listed.
     instance: Option<InstanceId>,
+    /// Whether it has reported that the host joined. One batch of datagrams can bring both the
+    /// member and its death, and then no reading shows it as listed.
+    has_seen_join: bool,
     /// The last level, if that was at the threshold.
     high: Option<SuspicionLevel>,
     low: Option<Moment>,
@@ -94,7 +97,7 @@ struct History {
 }
 
 impl Check for Levels {
-    fn after(&mut self, world: &World, host: usize, _: &[Event]) -> Result<(), String> {
+    fn after(&mut self, world: &World, host: usize, events: &[Event]) -> Result<(), String> {
         let own = &world.hosts[host];
         let Some(node) = own.node.as_ref().filter(|node| !node.is_stopped() && !own.leaving) else {
             return Ok(());
@@ -136,7 +139,9 @@ impl Check for Levels {
                 level,
                 answers,
             };
-            let history = reading.history(before, instance);
+            let id = &world.hosts[target].id;
+            let has_seen_join = before.has_seen_join || events.iter().any(|it| is_join_of(it, id));
+            let history = History { has_seen_join, ..reading.history(before, instance) };
             reading.check(before, history).map_err(|rule| {
                 let member = member.map(|it| (it.opinion, it.accusers, it.verdict, it.link));
                 let before = before.high.map(|level| level.value);
@@ -272,7 +277,8 @@ impl Reading<'_> {
             return ensure(self.member.is_none() && !is_dead, "accrues: there is no level");
         };
         ensure(level.value.is_finite() && level.value >= 0.0, "accrues: the level is invalid")?;
-        ensure(history.instance.is_some() || !self.is_joining(), "start: it has not joined")?;
+        let was_listed = history.instance.is_some() || history.has_seen_join;
+        ensure(was_listed || !self.is_joining(), "start: it has not joined")?;
         if level.value < THRESHOLD {
             ensure(
                 self.member.is_some() && (!self.is_suspected() || self.is_partial()),
@@ -388,6 +394,10 @@ impl Reading<'_> {
         let target = &self.world.hosts[self.target];
         self.level.is_some_and(|level| target.runs_incarnation(level.incarnation))
     }
+}
+
+fn is_join_of(event: &Event, member: &NodeId) -> bool {
+    matches!(event, Event::Joined { id, .. } if id == member)
 }
 
 fn has_rejoined(host: &Host) -> bool {
