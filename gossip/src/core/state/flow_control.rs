@@ -27,6 +27,10 @@ impl RoundTrip {
     /// steady link would time out at every such delay. With more, each loss stalls a transfer for
     /// longer.
     const MARGIN_MIN: Duration = Duration::from_millis(20);
+    /// The estimate is at most twice the round trip of heartbeats, plus this. It allows for the
+    /// time that full datagrams take on a slow link. With more, a lost request would block the
+    /// window for longer.
+    const ABOVE_HEARTBEATS_MAX: Duration = Duration::from_millis(500);
 
     /// Records a round trip, and returns how much of it was spent in queues.
     pub(super) fn record(&mut self, sample: Duration) -> Duration {
@@ -44,11 +48,17 @@ impl RoundTrip {
 
     /// Takes the present round trip of heartbeats. It is also the first sample, so that the first
     /// pull has a fitting timeout.
+    ///
+    /// A pause or a past queue may have left the estimate at many seconds. A lost request would
+    /// then bring no sample to correct it for a long time, so the heartbeats limit it.
     pub(super) fn follow_heartbeats(&mut self, round_trip: Duration) {
         if self.estimate.is_none() {
             self.record(round_trip);
         }
         self.of_heartbeats = round_trip;
+        let longest = 2 * round_trip + Self::ABOVE_HEARTBEATS_MAX;
+        self.estimate =
+            self.estimate.map(|(mean, deviation)| (mean.min(longest), deviation.min(longest / 4)));
     }
 
     pub(super) fn of_heartbeats(&self) -> Duration {

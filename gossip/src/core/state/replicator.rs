@@ -292,6 +292,8 @@ impl Replicator {
     /// Follows changes of the neighbours and members. Call it once in each heartbeat interval.
     pub(crate) fn tick(&mut self, now: Duration, cluster: &impl Cluster) {
         self.update_links(cluster);
+        // The heartbeats may have shortened a timeout, so that it has passed.
+        self.expire_requests(now);
         self.uploads.tick(now, |to| Some(self.links.get(&to)?.round_trip.timeout()));
         let is_due = self.reviewed != Some(cluster.revision())
             || self.store.is_review_due()
@@ -342,13 +344,17 @@ impl Replicator {
         }
         self.wake_at = None;
         self.may_send = true;
-        let has_failed = self.puller.expire(now, &mut self.links, &mut self.stats);
-        self.may_pull |= has_failed;
+        self.expire_requests(now);
         let expired = self.expiry.due(now);
         if !expired.is_empty() {
             // Removing keys exceeds no limit.
             _ = self.write(now, &expired);
         }
+    }
+
+    fn expire_requests(&mut self, now: Duration) {
+        let has_failed = self.puller.expire(now, &mut self.links, &mut self.stats);
+        self.may_pull |= has_failed;
     }
 
     /// The next message to send. Only cookies go to an address that is not confirmed; a transfer to

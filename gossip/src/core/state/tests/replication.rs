@@ -406,6 +406,20 @@ fn a_write_arrives_once_after_the_round_trip_has_grown() {
     assert!(net.nodes[0].stats().sent_bytes < 21_000, "{:?}", net.nodes[0].stats());
 }
 
+/// The first heartbeat after a pause can show a round trip as long as that pause.
+#[test]
+fn a_lost_piece_is_soon_requested_again_after_the_round_trip_has_shrunk() {
+    let mut net = Net::new(2, 1, 4 * SECOND, &config(), 1);
+    net.change_delay(MS);
+    net.narrow = vec![(0, 1)];
+    net.write(0, &blob(20_000));
+    net.run(500 * MS);
+    assert!(net.nodes[1].is_downloading());
+    net.narrow.clear();
+    let took = net.converge();
+    assert!(took < 5 * SECOND, "{took:?}");
+}
+
 /// Eight transfers share a window of two pieces, so each waits for four round trips of two seconds.
 #[test]
 fn transfers_that_wait_long_for_their_turn_do_not_start_again() {
