@@ -134,11 +134,21 @@ fn the_late_write_of_a_paused_holder_is_rejected() {
     push(&browser, "pause the holder");
     browser.wait_until(&format!("!{writes}[0].includes('from {holder}')"));
     assert!(!text(&browser, "#writes").contains("rejected"));
+    let accepted_from_holder = || {
+        let is_match = format!("it.startsWith('✓ accepted') && it.includes('from {holder}')");
+        let line = browser.run(&format!("return {writes}.find(it => {is_match})"));
+        line.as_str().unwrap().to_owned()
+    };
+    let accepted_before = accepted_from_holder();
+
     push(&browser, &format!("resume {holder}"));
+    // The holder checks its lease for the next write while the last one is still queued for its
+    // output. If the pause begins just then, both writes are late.
     browser.wait_until(&format!(
-        "{writes}[0].startsWith('✕ rejected 1 write from {holder} with token')"
+        "/^✕ rejected (1 write|\\d+ writes) from {holder} with token/.test({writes}[0])"
     ));
     assert!(text(&browser, "#writes").contains("as it has seen token"));
+    assert_eq!(accepted_from_holder(), accepted_before);
     assert_eq!(browser.complaints(), [""; 0]);
 }
 
