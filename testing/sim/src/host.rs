@@ -361,6 +361,11 @@ impl Host {
         node.is_some_and(|node| !node.is_stopped() && node.identity().incarnation == incarnation)
     }
 
+    /// The revision of its node, if it has one.
+    pub fn revision(&self) -> Option<u64> {
+        self.node.as_ref().map(Node::revision)
+    }
+
     /// Whether the present process has started only recently.
     pub fn is_young(&self, now: Nanos, interval: Nanos) -> bool {
         now < self.started + 100 * interval

@@ -331,18 +331,13 @@ impl Reading<'_> {
         let is_heard = self.answers.heartbeat > before.low.unwrap_or_default().world;
         let lately =
             self.reader.now.awake.saturating_sub(RECOVERY_INTERVALS * self.world.interval());
-        // It may have been accused again in the same batch of datagrams, which is long after a
-        // pause.
-        let is_in_backlog =
-            self.reader.late_at == self.world.now && self.is_new(self.answers.heartbeat);
-        // One batch can also withdraw the reports against a member that is heard, and bring new
-        // ones. The level then begins again at the threshold.
-        let is_accused_anew = self.level.is_some_and(|level| level.value == THRESHOLD)
-            && self.answers.heartbeat + 2 * self.world.interval() > self.world.now;
-        let regains_trust = (!before.is_trusted || is_in_backlog || is_accused_anew)
-            && self.member.is_some_and(|it| it.opinion == Some(Opinion::Trust));
+        // It may have been accused again within the same step.
+        let at_work = &self.world.observers.at_work_between_inputs;
+        let was_cleared = at_work.get(&(self.host, self.target)) == Some(&self.world.now);
+        let regains_trust =
+            !before.is_trusted && self.member.is_some_and(|it| it.opinion == Some(Opinion::Trust));
         let would_answer = self.runs() && self.world.network.connects(self.host, self.target);
-        (is_cleared || regains_trust)
+        (is_cleared || was_cleared || regains_trust)
             && (is_heard || would_answer || self.reader.busy_at >= Some(lately))
     }
 

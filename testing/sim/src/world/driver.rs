@@ -2,7 +2,7 @@
 
 use super::{Next, Step, World};
 use crate::Nanos;
-use crate::host::{Backoff, Host};
+use crate::host::Backoff;
 use gossip::core::DATAGRAM_MAX;
 use gossip::crypto::Sealer;
 use gossip::member::Refusal;
@@ -33,13 +33,13 @@ impl World {
 
     /// Lets a process read its socket and handle the timers that are due.
     pub(super) fn run_process(&mut self, index: usize) -> Step {
-        let revision = |host: &Host| host.node.as_ref().map(gossip::core::Node::revision);
-        let before = revision(&self.hosts[index]);
+        let before = self.hosts[index].revision();
         self.read_inbox(index, self.now);
         let host = &self.hosts[index];
         let due = host.node.as_ref().and_then(gossip::core::Node::poll_timeout);
         if due.is_some_and(|due| due <= host.now(self.now).boot) {
-            if revision(host) != before {
+            if host.revision() != before {
+                self.observe_between_inputs(index);
                 self.observe_before_timers(index);
             }
             self.time_out(index);

@@ -46,7 +46,13 @@ impl World {
         let host = &mut self.hosts[index];
         let now = host.now(read);
         let last_read = Duration::from_nanos(host.clock.at(host.last_read));
+        let mut observed = host.revision();
         for mut packet in std::mem::take(&mut host.inbox) {
+            let revision = self.hosts[index].revision();
+            if std::mem::replace(&mut observed, revision) != revision {
+                self.observe_between_inputs(index);
+            }
+            let host = &mut self.hosts[index];
             let opened = host
                 .sealer
                 .as_mut()
@@ -78,7 +84,7 @@ impl World {
                 host.excused += u64::from(excused);
             }
         }
-        host.last_read = self.now;
+        self.hosts[index].last_read = self.now;
     }
 
     /// Whether heartbeats wait until a timer or another datagram wakes the process.

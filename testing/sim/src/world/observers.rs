@@ -33,6 +33,9 @@ pub struct Observers {
     /// For a host and a member, when that member last took no work between the host's datagrams and
     /// its timers. This is recorded if heartbeats are.
     pub without_work_before_timers: BTreeMap<(usize, usize), Nanos>,
+    /// For a host and a member, when that member last took work between two inputs of one step of
+    /// the host. This is recorded if heartbeats are.
+    pub at_work_between_inputs: BTreeMap<(usize, usize), Nanos>,
 }
 
 /// When the newest heartbeat from another host arrived, and when it was sent; and when the first
@@ -53,6 +56,7 @@ impl Observers {
             pauses: vec![Vec::new(); hosts],
             command_events: Vec::new(),
             without_work_before_timers: BTreeMap::new(),
+            at_work_between_inputs: BTreeMap::new(),
             records_heartbeats: true,
             heard: vec![Vec::new(); hosts],
             answers: Answers::default(),
@@ -71,6 +75,20 @@ impl World {
         for (target, host) in self.hosts.iter().enumerate() {
             if node.member(&host.id).is_some_and(|member| !member.takes_work()) {
                 self.observers.without_work_before_timers.insert((index, target), self.now);
+            }
+        }
+    }
+
+    /// One input can clear a member, and the next of the same step can accuse it again. The
+    /// checkers run only after the step, so this notes which members take work in between.
+    pub(super) fn observe_between_inputs(&mut self, index: usize) {
+        let Some(node) = &self.hosts[index].node else { return };
+        if !self.observers.records_heartbeats {
+            return;
+        }
+        for (target, host) in self.hosts.iter().enumerate() {
+            if node.member(&host.id).is_some_and(|member| member.takes_work()) {
+                self.observers.at_work_between_inputs.insert((index, target), self.now);
             }
         }
     }
