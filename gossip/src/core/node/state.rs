@@ -124,6 +124,10 @@ impl Cluster for Surroundings<'_> {
     fn revision(&self) -> u64 {
         self.cx.revision()
     }
+
+    fn is_congested(&self) -> bool {
+        self.cx.budget.is_overloaded() && !self.cx.budget.is_used_to_loss()
+    }
 }
 
 /// Key/value [state](crate::state).

@@ -164,6 +164,11 @@ impl Download {
         self.reply.is_some()
     }
 
+    /// Whether a request has timed out since the last piece.
+    pub(super) fn is_stalled(&self) -> bool {
+        self.timeouts > 0
+    }
+
     /// Whether the reply is large enough that the sender should be told when to free it.
     pub(super) fn is_large(&self) -> bool {
         self.requested as usize > Message::FETCH_MAX

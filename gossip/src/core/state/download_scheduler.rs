@@ -11,6 +11,7 @@ use super::flow_control::{Steps, Window};
 use super::lag::Lags;
 use super::replica::{Header, Replica};
 use super::stats::Stats;
+use super::throttle::Throttle;
 use super::upload::{DELTA_PREFIX_LEN, EXPRESS_MAX, OMITTED, REPLY_TARGET};
 use super::zones::{Topology, ZoneWaits};
 use crate::config::Config;
@@ -36,6 +37,7 @@ const LANES: [Lane; 2] = [Lane::Express, Lane::Main];
 #[derive(Debug, Clone)]
 pub(super) struct Puller {
     pub(super) window: Window,
+    pub(super) throttle: Throttle,
     pub(super) waits: ZoneWaits,
     next_transfer: u32,
     plain_max: usize,
@@ -48,6 +50,7 @@ impl Puller {
             REPLY_TARGET + DELTA_PREFIX_LEN + Replica::delta_max(config.state_member_max);
         Self {
             window: Window::new(config.interval),
+            throttle: Throttle::new(config.interval),
             waits: ZoneWaits::default(),
             next_transfer: first_transfer,
             plain_max,
@@ -119,7 +122,12 @@ impl Puller {
         links: &mut Links,
         mut choose: impl FnMut(&Link) -> Vec<Position>,
     ) {
-        let max = if lane == Lane::Main { DOWNLOADS_MAX } else { EXPRESS_DOWNLOADS_MAX };
+        let max = match lane {
+            // Each further transfer would send pulls, which the throttle does not delay.
+            _ if self.throttle.is_engaged() => 1,
+            Lane::Main => DOWNLOADS_MAX,
+            Lane::Express => EXPRESS_DOWNLOADS_MAX,
+        };
         let busy = links.values().filter(|link| link.lanes[lane as usize].is_busy()).count();
         let mut free = max.saturating_sub(busy);
         let mut idle: Vec<&mut Link> =
@@ -147,7 +155,8 @@ impl Puller {
         links: &mut Links,
     ) -> Option<(InstanceId, Message)> {
         let window = self.window.size();
-        let free = window.saturating_sub(in_flight(links));
+        let is_held = self.throttle.holds_until(now).is_some();
+        let free = if is_held { 0 } else { window.saturating_sub(in_flight(links)) };
         let (to, download, round_trip) = links
             .iter_mut()
             .flat_map(|(&to, Link { lanes, round_trip, .. })| {
@@ -164,6 +173,7 @@ impl Puller {
             self.window.on_request(now);
             count = count.min(self.window.size());
             download.pause(now, self.window.spacing(count, round_trip));
+            self.throttle.on_fetch(now, count);
         }
         Some((to, download.request(now, count)))
     }
@@ -186,6 +196,7 @@ impl Puller {
             else {
                 continue;
             };
+            self.throttle.on_piece();
             match download.on_piece(now, piece, &mut link.round_trip, &mut self.window, in_flight) {
                 Progress::Pending => incoming.download = Some(download),
                 Progress::Done(reply) => {
@@ -210,7 +221,12 @@ impl Puller {
             for lane in LANES {
                 let incoming = &mut link.lanes[lane as usize];
                 let Some(download) = &mut incoming.download else { continue };
+                let was_stalled = download.is_stalled();
                 let lost = download.expire(now, &link.round_trip, &mut self.window);
+                // Further timeouts in a row suggest that the sender has failed.
+                if lost > 0 && !was_stalled {
+                    self.throttle.on_lost_request();
+                }
                 stats.pieces_lost += lost as u64;
                 if download.has_failed() {
                     fail(now, lane, incoming, stats);

@@ -18,7 +18,7 @@ use crate::config::Config;
 use crate::core::context::rng::Rng;
 use crate::core::types::identity::{Identity, InstanceId};
 use crate::wire::StateSummary;
-use crate::wire::state::Message;
+use crate::wire::state::{Message, Offered};
 
 /// To how many neighbours a node offers another member's change at once. The others have it by
 /// then, or see it in a heartbeat. With fewer, more nodes would wait for a heartbeat and a listing.
@@ -46,6 +46,8 @@ pub(crate) trait Cluster: Topology {
     fn cookie(&self, neighbour: InstanceId) -> Option<u64>;
     /// A number that changes whenever the members do.
     fn revision(&self) -> u64;
+    /// Whether this node is overloaded, on a network that usually loses few datagrams.
+    fn is_congested(&self) -> bool;
 }
 
 /// One node's state and its copies of the others', as a state machine without I/O. After any input,
@@ -292,9 +294,12 @@ impl Replicator {
     /// Follows changes of the neighbours and members. Call it once in each heartbeat interval.
     pub(crate) fn tick(&mut self, now: Duration, cluster: &impl Cluster) {
         self.update_links(cluster);
+        self.puller.throttle.tick(cluster.is_congested(), self.is_downloading());
         // The heartbeats may have shortened a timeout, so that it has passed.
         self.expire_requests(now);
-        self.uploads.tick(now, |to| Some(self.links.get(&to)?.round_trip.timeout()));
+        // A throttled receiver waits for several intervals between its requests.
+        let timeout = |to| Some(self.links.get(&to)?.round_trip.timeout().max(self.interval));
+        self.uploads.tick(now, timeout);
         let is_due = self.reviewed != Some(cluster.revision())
             || self.store.is_review_due()
             || self.review_at.is_some_and(|at| at <= now);
@@ -312,13 +317,23 @@ impl Replicator {
             self.may_pull |= link.offers().next().is_some();
         }
         let missing = self.lags.update(now, &self.links, &mut self.store, cluster);
-        if !missing.is_empty() {
-            for link in self.links.values_mut() {
-                link.schedule_missing(now, &missing);
-            }
-        }
+        self.report_missing(now, &missing);
         self.puller.start_express(now, &mut self.links, &mut self.lags, &self.store, cluster);
         self.may_send = true;
+    }
+
+    /// Tells the neighbours which versions this node does not get. On a congested link all copies
+    /// are behind, and reports to all would fill it, so a throttled node tells only one.
+    fn report_missing(&mut self, now: Duration, missing: &[Offered]) {
+        if missing.is_empty() || self.links.is_empty() {
+            return;
+        }
+        let only = self.puller.throttle.is_engaged().then(|| self.rng.below(self.links.len()));
+        for (index, link) in self.links.values_mut().enumerate() {
+            if only.is_none_or(|only| only == index) {
+                link.schedule_missing(now, missing);
+            }
+        }
     }
 
     fn update_links(&mut self, cluster: &impl Cluster) {
@@ -394,6 +409,7 @@ impl Replicator {
             push,
             has_work.then_some(self.steps.ready_at()),
             self.uploads.next_poll(),
+            self.puller.throttle.holds_until(now),
             self.puller.waits.next_end(),
             self.expiry.next(),
             self.flush.as_ref().map(Flush::ask_at),

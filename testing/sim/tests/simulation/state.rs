@@ -8,7 +8,6 @@ use gossip::Event;
 use gossip::core::{DATAGRAM_MAX, Node, Setup};
 use gossip::state::{Batch, Status};
 use gossip::wire::{Extension, Head, Item, Reject, decode};
-use gossip_sim::MS;
 use gossip_sim::eavesdropper::Eavesdropper;
 use gossip_sim::fault::{Fault, Scenario};
 use gossip_sim::invariants::Check as _;
@@ -21,6 +20,7 @@ use gossip_sim::run::run;
 use gossip_sim::seeds::{first_seed, seed_count};
 use gossip_sim::traffic::HEADERS;
 use gossip_sim::world::{Step, World};
+use gossip_sim::{MS, Nanos};
 
 use crate::support::{default_cluster, newest_view};
 
@@ -111,12 +111,10 @@ fn a_large_transfer_on_a_lossy_link_costs_no_suspicion_and_no_lease() {
     assert!(token.is_some() && node(&mut world, 3).quorum().holds(&lease) == token);
 }
 
-/// The nodes share a link that has three times the bandwidth of the idle cluster, and a queue of
-/// two seconds. The first pieces fill that queue. Neither repeated pulls nor the reports of missing
-/// versions may then keep it full.
-#[test]
-fn a_burst_of_writes_does_not_congest_a_slow_link_for_ever() {
-    let (hosts, len) = (30, 3000);
+/// Lets all nodes write `len` bytes at once, while they share a link with three times the bandwidth
+/// of the idle cluster. All writes must arrive, and no node may be declared dead. Returns the share
+/// of datagrams that were lost meanwhile.
+fn write_burst_on_a_shared_link(hosts: usize, len: usize, queue: Nanos) -> f64 {
     let mut world = default_cluster(hosts, 3, 1);
     // With any state, the nodes measure their links while these are still idle.
     (0..hosts).for_each(|host| write(&mut world, host, 8));
@@ -126,17 +124,58 @@ fn a_burst_of_writes_does_not_congest_a_slow_link_for_ever() {
     world.run_for(Duration::from_secs(10));
     let idle_rate = (sent(&world) - before) as f64 / 10.0;
 
-    world.network.rules.push((0, Rule::SharedLink { rate: 3.0 * idle_rate, queue: 2000 * MS }));
+    world.network.rules.push((0, Rule::SharedLink { rate: 3.0 * idle_rate, queue }));
+    let (began, before) = (world.now, world.network.stats);
     (0..hosts).for_each(|host| write(&mut world, host, len));
     let seconds_at_spare_rate = (hosts * (hosts - 1) * len) as f64 / (2.0 * idle_rate);
-    world.run_for(Duration::from_secs_f64(10.0 * seconds_at_spare_rate));
+    let limit = Duration::from_secs_f64(10.0 * seconds_at_spare_rate);
+    run_until_all_have_all_copies(&mut world, len, limit);
+    let after = world.network.stats;
+    // A verdict may follow the congestion.
+    world.run_for(limit.saturating_sub(Duration::from_nanos(world.now - began)));
     assert!(newest_view(&world).tombstones.is_empty(), "a running node was declared dead");
-    for host in 0..hosts {
-        for owner in 0..hosts {
-            let copy = copy_of(&world, host, owner);
-            assert_eq!(copy, Some((Status::Live, len)), "the copy of n{owner} on n{host}");
-        }
+    assert!(all_have_all_copies(&world, len));
+    (after.lost - before.lost) as f64 / (after.datagrams - before.datagrams) as f64
+}
+
+fn all_have_all_copies(world: &World, len: usize) -> bool {
+    let hosts = world.hosts.len();
+    let has_copy = |host, owner| copy_of(world, host, owner) == Some((Status::Live, len));
+    (0..hosts).all(|host| (0..hosts).all(|owner| has_copy(host, owner)))
+}
+
+fn run_until_all_have_all_copies(world: &mut World, len: usize, limit: Duration) {
+    let end = world.now + limit.as_nanos() as Nanos;
+    while !all_have_all_copies(world, len) {
+        assert!(world.now < end, "not all writes have arrived within {limit:?}");
+        world.run_for(Duration::from_millis(500));
     }
+}
+
+/// The first pieces fill the queue. Neither repeated pulls nor the reports of missing versions may
+/// then keep it full.
+#[test]
+fn a_burst_of_writes_does_not_congest_a_slow_link_for_ever() {
+    write_burst_on_a_shared_link(30, 3000, 2000 * MS);
+}
+
+/// The queue holds only a few full datagrams. If each node keeps its smallest window full, about
+/// half of all datagrams are lost, including the heartbeats.
+#[test]
+fn a_burst_of_writes_leaves_room_for_heartbeats_on_a_link_with_a_shallow_queue() {
+    let loss = write_burst_on_a_shared_link(24, 8000, 20 * MS);
+    assert!(loss < 0.35, "{loss}");
+}
+
+/// Such loss overloads the nodes, but sending less would not reduce it.
+#[test]
+fn transfers_are_not_throttled_by_loss_that_began_before_them() {
+    let (hosts, len) = (8, 200_000);
+    let mut world = default_cluster(hosts, 3, 1);
+    world.network.rules.extend([(0, Rule::Loss(0.3)), (1, Rule::Late(5 * MS))]);
+    world.run_for(Duration::from_secs(5));
+    (0..hosts).for_each(|host| write(&mut world, host, len));
+    run_until_all_have_all_copies(&mut world, len, Duration::from_secs(75));
 }
 
 /// Returns the pull that node 1 sends for a write of node 0.

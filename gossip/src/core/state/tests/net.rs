@@ -64,6 +64,10 @@ impl Cluster for View {
     fn revision(&self) -> u64 {
         self.revision
     }
+
+    fn is_congested(&self) -> bool {
+        false
+    }
 }
 
 enum Input {
