@@ -2,10 +2,11 @@
 //! `docs/design/pools.md` states the rules, under the names that the violations have here.
 
 use std::collections::{BTreeMap, BTreeSet};
+use std::time::Duration;
 
 use gossip::core::Node;
 use gossip::member::StorageId;
-use gossip::pool::{Filter, Tracker};
+use gossip::pool::{Filter, HOLD_DEFAULT, Tracker};
 use gossip::{Member, Metadata, NodeId, Verdict};
 
 use crate::host::Host;
@@ -32,6 +33,9 @@ struct Pool {
     out: BTreeSet<NodeId>,
     /// The hosts that must not enter it, each with the start of its node to which that applies.
     forbidden: Vec<(usize, u64)>,
+    /// The hosts that it has although they have asked to stay out, by the limit of half. Once one
+    /// stops asking, it has the time on the pool's clock at which its hold time ends.
+    admitted: BTreeMap<usize, Option<Duration>>,
     /// How many incarnations its own host had started at the last update.
     starts: u64,
 }
@@ -48,6 +52,7 @@ impl Pool {
             keeper,
             out: BTreeSet::new(),
             forbidden: Vec::new(),
+            admitted: BTreeMap::new(),
             starts: world.hosts[host].starts,
         }
     }
@@ -65,20 +70,37 @@ impl Pool {
                 && !self.forbidden.contains(&process)
             {
                 self.forbidden.push(process);
+                self.admitted.remove(&host);
             }
         }
     }
 
-    /// Names a forbidden member. One that asks to stay out, as far as the pool's node knows, may
-    /// enter by the limit of half.
+    /// A forbidden member that asks to stay out, as far as the pool's node knows, may enter by the
+    /// limit of half. If it stops asking, it may stay for the hold time, as any other member would.
+    fn follow_admitted(&mut self, world: &World) {
+        let own = &world.hosts[self.host];
+        let now = own.now(world.now).boot;
+        for &(index, _) in &self.forbidden {
+            let host = &world.hosts[index];
+            let known = || own.node.as_ref()?.member(&host.id);
+            if !self.keeper.names().contains(&host.id) || !host.is_up() {
+                self.admitted.remove(&index);
+            } else if known().is_some_and(|it| asks_to_stay_out(&it.record.metadata)) {
+                self.admitted.insert(index, None);
+            } else if let Some(end) = self.admitted.get_mut(&index) {
+                end.get_or_insert(now + HOLD_DEFAULT);
+            }
+        }
+        self.admitted.retain(|_, end| end.is_none_or(|end| now < end));
+    }
+
+    /// Names a forbidden member that the limit of half does not explain.
     fn unfounded_member(&self, world: &World) -> Option<String> {
-        let &(host, _) = self.forbidden.iter().find(|&&(host, starts)| {
-            let host = &world.hosts[host];
-            let known = || world.hosts[self.host].node.as_ref()?.member(&host.id);
+        let &(host, _) = self.forbidden.iter().find(|&&(index, starts)| {
+            let host = &world.hosts[index];
             host.starts == starts
                 && self.keeper.names().contains(&host.id)
-                && !(host.is_up()
-                    && known().is_some_and(|it| asks_to_stay_out(&it.record.metadata)))
+                && !self.admitted.contains_key(&index)
                 && !host.node.as_ref().is_some_and(|it| asks_to_stay_out(&it.record().metadata))
                 && (self.is_judged(world) || !host.is_up())
         })?;
@@ -120,6 +142,7 @@ impl PoolRules {
                 pool.starts = world.hosts[pool.host].starts;
                 pool.forbidden.retain(|&(host, _)| !world.hosts[host].is_up());
             }
+            pool.follow_admitted(world);
             unfounded = unfounded.or(pool.unfounded_member(world));
             if !pool.is_judged(world) {
                 // What it may take back now stays for the hold time when it is judged again.

@@ -60,7 +60,8 @@ fn rare_schedules_hold() {
 /// The end of a one-way outage must not be taken for congestion (3200887). Transfers of state must
 /// not keep a shared link so full that the voters stop hearing a member (3300663). A new process
 /// learns of a member and of its death in one batch (3300251). A pause makes a round trip seem
-/// long, and a pull is then lost (3400051).
+/// long, and a pull is then lost (3400051). A member that a pool has admitted by the limit of half
+/// stops asking to stay out (3600640).
 #[test]
 #[ignore = "slow: .ci/slow runs it"]
 fn schedules_with_several_rare_faults_hold() {
@@ -69,7 +70,7 @@ fn schedules_with_several_rare_faults_hold() {
         20_905, 770_137, 10_732, 30_061, 40_067, 30_175, 30_037, 40_119, 40_184, 40_504, 50_643,
         50_652, 61_078, 61_387, 61_546, 61_777, 62_128, 62_227, 62_275, 880_789, 880_425, 890_181,
         890_530, 890_601, 890_608, 890_304, 890_306, 910_936, 3_101_027, 3_101_904, 3_102_346,
-        3_102_711, 3_103_286, 3_103_715, 3_200_887, 3_300_663, 3_300_251, 3_400_051,
+        3_102_711, 3_103_286, 3_103_715, 3_200_887, 3_300_663, 3_300_251, 3_400_051, 3_600_640,
     ];
     for first in seeds {
         hold(Batch { first, count: 1, hosts_max: 30, recorded: false, writes: 0, threads: 1 });
