@@ -3,7 +3,7 @@
 //! If many nodes share a link with a shallow queue, their smallest windows together still exceed
 //! it. About half of all datagrams are then lost, and the voters suspend running members. Lost
 //! requests alone do not show this, because random loss or one bad neighbour causes them too. So
-//! the throttle engages only if the node's heartbeats show congestion too.
+//! the throttle engages only while the node's heartbeats also show congestion.
 
 use std::time::Duration;
 
@@ -11,15 +11,16 @@ use std::time::Duration;
 /// heartbeats of an idle node. The throttle starts with this gap, because the voters may otherwise
 /// suspend a member before it has grown.
 const GAP_MAX_INTERVALS: u32 = 4;
-/// A lost request lengthens the gap by this fraction, and a piece shortens it by the next. The two
-/// balance at about one lost request for three pieces, so lighter loss lets the throttle end.
+/// A lost request lengthens the gap by a quarter.
 const GROWTH_DIVISOR: u32 = 4;
+/// A piece shortens the gap by a sixteenth. That makes up for about one lost request for every
+/// three pieces, so lighter loss lets the throttle end.
 const DECAY_DIVISOR: u32 = 16;
 /// The throttle ends when the gap has shrunk to this fraction of the longest.
 const END_DIVISOR: u32 = 32;
-/// It also ends so many intervals after the last congestion. Otherwise random loss, or a path that
-/// drops all full datagrams, could keep it engaged for ever. With fewer, a narrow link would fill
-/// up again more often, and each time the voters might suspend a running member.
+/// The throttle also ends this many intervals after the last congestion. Otherwise random loss, or
+/// a path that drops all full datagrams, could keep it engaged for ever. With fewer, a narrow link
+/// would fill up again more often, and each time the voters might suspend a running member.
 const AFTER_CONGESTION_INTERVALS: u32 = 600;
 
 #[derive(Debug, Clone)]
@@ -47,7 +48,7 @@ impl Throttle {
         !self.gap.is_zero()
     }
 
-    /// When the next fetch may be sent, if that is not yet.
+    /// When the next fetch may be sent. `None` if it may be sent now.
     pub(super) fn holds_until(&self, now: Duration) -> Option<Duration> {
         (self.next_fetch_at > now).then_some(self.next_fetch_at)
     }

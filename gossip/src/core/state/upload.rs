@@ -30,9 +30,9 @@ const QUEUED_MAX: usize = 1024;
 /// steps. Three times the default `state_rate` keeps the sender busy even with state that
 /// compresses well. A much higher rate would leave no pause between blocks.
 const COMPRESSION_RATE: usize = 48 << 20;
-/// How long a transfer is kept after its last request, unless the link is slow. It is above a
-/// receiver's longest usual timeout. With less, a transfer would start again after a few losses.
-/// With more, abandoned replies would use up [`REPLIES_MAX`].
+/// A transfer is kept for at least this long after its last request. It is above a receiver's
+/// longest usual timeout. With less, a transfer would start again after a few losses. With more,
+/// abandoned replies would use up [`REPLIES_MAX`].
 const IDLE_MAX: Duration = Duration::from_secs(5);
 /// On a slow link, a transfer is kept for this many of the link's timeouts. In the smallest window,
 /// it waits for up to five turns of the receiver's other transfers, and a turn can take eight

@@ -33,8 +33,8 @@ struct Pool {
     out: BTreeSet<NodeId>,
     /// The hosts that must not enter it, each with the start of its node to which that applies.
     forbidden: Vec<(usize, u64)>,
-    /// The hosts that it has although they have asked to stay out, by the limit of half. Once one
-    /// stops asking, it has the time on the pool's clock at which its hold time ends.
+    /// The hosts that the limit of half has let in although they asked to stay out. For one that
+    /// has stopped asking, the value is the end of its hold time, on the pool's clock.
     admitted: BTreeMap<usize, Option<Duration>>,
     /// How many incarnations its own host had started at the last update.
     starts: u64,

@@ -167,9 +167,10 @@ fn a_burst_of_writes_leaves_room_for_heartbeats_on_a_link_with_a_shallow_queue()
     assert!(loss < 0.35, "{loss}");
 }
 
-/// Such loss overloads the nodes, but sending less would not reduce it.
+/// These nodes learn that the loss is usual before it overloads them. Sending less would not reduce
+/// it.
 #[test]
-fn transfers_are_not_throttled_by_loss_that_began_before_them() {
+fn nodes_that_are_used_to_loss_do_not_throttle_their_transfers() {
     let (hosts, len) = (8, 200_000);
     let mut world = default_cluster(hosts, 3, 1);
     world.network.rules.extend([(0, Rule::Loss(0.3)), (1, Rule::Late(5 * MS))]);
