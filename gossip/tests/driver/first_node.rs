@@ -4,7 +4,7 @@ use std::time::Duration;
 
 use gossip::testing::{Network, Outcome, PORT};
 use gossip::{Builder, Node};
-use tokio::time::{Instant, sleep, timeout};
+use tokio::time::{Instant, sleep, timeout, timeout_at};
 
 use crate::common::{KEY, NAMES};
 
@@ -143,6 +143,62 @@ async fn a_restarted_node_whose_only_seed_is_itself_waits_for_its_cluster() -> O
         assert_eq!(node.pool().build().await?.snapshot().len(), 5, "leaves: {leaves}");
         node.state().caught_up().await?;
         assert_eq!(node.state().snapshot().with_prefix("task").count(), 4, "leaves: {leaves}");
+    }
+    Ok(())
+}
+
+#[tokio::test(start_paused = true)]
+async fn the_first_seed_does_not_serve_alone_however_long_it_was_away() -> Outcome {
+    // n4 is down throughout.
+    for seeds in [&["n1"][..], &["n1", "n4"]] {
+        for (leaves, members_restart) in [(true, false), (false, false), (true, true)] {
+            let network = network();
+            // The longest interval with which the first seed waits for only 3 s.
+            let interval = Duration::from_millis(300);
+            let start =
+                |name| builder(&network, name, seeds).configure(|c| c.interval(interval)).start();
+            let (first, mut members) =
+                (start("n1").await?, [start("n2").await?, start("n3").await?]);
+            sleep(10 * SECOND).await;
+            if leaves {
+                first.leave().await?;
+            }
+            first.shutdown().await;
+            if members_restart {
+                for (member, name) in members.iter_mut().zip(["n2", "n3"]) {
+                    member.shutdown().await;
+                    *member = start(name).await?;
+                }
+            }
+            sleep(313 * SECOND).await;
+
+            let first = start("n1").await?;
+            first.ready().await?;
+            let pool = first.pool().build().await?.snapshot();
+            assert!(pool.len() > 1, "{seeds:?}, {leaves}, {members_restart}");
+        }
+    }
+    Ok(())
+}
+
+#[tokio::test(start_paused = true)]
+async fn the_probes_of_an_absent_seed_do_not_grow_with_the_cluster() -> Outcome {
+    for size in [8, 24] {
+        let (network, mut nodes) = (network(), Vec::new());
+        let absent = network.host("absent").udp_bind(PORT)?;
+        for host in network.hosts(size) {
+            nodes.push(builder(&network, host.name(), &["n1", "absent"]).start().await?);
+        }
+        let count_for = async |time| {
+            let (end, mut datagrams) = (Instant::now() + time, 0);
+            while timeout_at(end, absent.recv_from(&mut [0; 1500])).await.is_ok() {
+                datagrams += 1;
+            }
+            datagrams
+        };
+        count_for(6 * SECOND).await;
+        let per_second = count_for(10 * SECOND).await / 10;
+        assert!((12..=24).contains(&per_second), "{per_second} in a cluster of {size}");
     }
     Ok(())
 }

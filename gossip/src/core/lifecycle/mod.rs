@@ -3,8 +3,8 @@
 //! An incarnation ends with a permanent stop or with a rejoin. The end is kept as state, because
 //! the event queue is bounded and the driver must not miss it.
 
+mod absent_seeds;
 mod dead_member_addrs;
-mod departed_seeds;
 pub(crate) mod own_address;
 pub(crate) mod rejoin_backoff;
 mod rejoin_schedule;

@@ -5,17 +5,18 @@ use std::collections::VecDeque;
 use std::net::{IpAddr, SocketAddr};
 use std::time::Duration;
 
+use super::absent_seeds::AbsentSeeds;
 use super::dead_member_addrs::DeadAddrs;
-use super::departed_seeds::DepartedSeeds;
 use super::seed_load::is_chosen;
 use super::unmet_seeds::UnmetSeeds;
+use crate::core::context::Context;
 use crate::core::context::timers::Timer;
-use crate::core::context::{Context, is_same_addr};
 use crate::core::events::event::Event;
 use crate::core::failure_detection::heartbeats::Detection;
 use crate::core::failure_detection::probing::Reply;
 use crate::core::membership::Membership;
 use crate::core::types::identity::Key;
+use crate::core::types::record::Record;
 
 #[derive(Debug, Clone, Default)]
 pub(crate) struct Seeds {
@@ -28,7 +29,7 @@ pub(crate) struct Seeds {
     /// The last node whose request this one has ignored, because it was waiting for its own seeds.
     deferred: Option<SocketAddr>,
     unmet: UnmetSeeds,
-    departed: DepartedSeeds,
+    absent: AbsentSeeds,
     /// When this incarnation started, and when its youth last caused a lookup of the seeds' names.
     started: Duration,
     looked_up: Duration,
@@ -74,7 +75,6 @@ impl Seeds {
     /// Notes that the node at `addr` will not admit this one, so that only the rounds try it again.
     pub(crate) fn note_rejection(&mut self, addr: SocketAddr) {
         self.unmet.give_up_on(addr);
-        self.departed.remove(addr);
     }
 
     /// Notes a member of some cluster, to which this node turns if its own seeds stay silent.
@@ -82,24 +82,19 @@ impl Seeds {
         self.deferred = Some(addr);
     }
 
-    /// Notes that the member at `addr` has left.
-    pub(crate) fn note_leave(&mut self, cx: &mut Context, addr: SocketAddr) {
-        if let Some(&seed) = self.addrs.iter().find(|&&seed| is_same_addr(seed, addr)) {
-            self.departed.insert(cx, seed);
-        }
+    /// Notes that a member has joined.
+    pub(crate) fn note_join(&mut self, member: &Record) {
+        self.dead.forget(member.addr);
+        self.absent.note_join(member);
     }
 
-    /// Notes that a member at `addr` has joined.
-    pub(crate) fn note_join(&mut self, addr: SocketAddr) {
-        self.dead.forget(addr);
-        self.departed.remove(addr);
-    }
-
-    /// Sends a join request to a seed that has left and runs again.
-    pub(crate) fn on_probe_reply(&self, cx: &mut Context, membership: &Membership, reply: Reply) {
-        if let Some(addr) = self.departed.probed_with(reply.nonce) {
-            membership.request_join(cx, addr);
-        }
+    pub(crate) fn on_probe_reply(
+        &mut self,
+        cx: &mut Context,
+        membership: &Membership,
+        reply: Reply,
+    ) {
+        self.absent.on_reply(cx, membership, reply);
     }
 
     /// Runs once per interval.
@@ -119,7 +114,7 @@ impl Seeds {
             membership.request_join(cx, addr);
         }
         self.unmet.tick(cx, membership, detection);
-        self.departed.tick(cx, membership, &self.addrs);
+        self.absent.tick(cx, membership);
     }
 
     /// Whether the driver should resolve the seeds' names again. True once for each cause.
@@ -208,6 +203,7 @@ impl Seeds {
             "the seeds from the store are part of the list"
         );
         let before = self.addrs.clone();
+        self.absent.update(&addrs);
         self.addrs.splice(..self.addrs.len() - self.stored, addrs);
         self.unmet.update(&before, &self.addrs);
     }

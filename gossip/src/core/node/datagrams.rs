@@ -238,7 +238,7 @@ impl Node {
                 self.detection.remove_peer(key, self.cx.now.boot);
                 self.reachability.clear(&mut self.cx, key);
                 self.health.on_joined(key, record.identity.incarnation);
-                self.seeds.note_join(record.addr);
+                self.seeds.note_join(record);
                 self.update_neighbours();
                 self.detection.end_presumption(Some(key));
                 if matches!(merged, Merged::New) {
@@ -248,7 +248,6 @@ impl Node {
             }
             Merged::Newer(before) => self.detection.update_peer(&self.cx, before, record),
             Merged::Left(_) => {
-                self.seeds.note_leave(&mut self.cx, record.addr);
                 self.detection.remove_peer(key, self.cx.now.boot);
                 self.update_neighbours();
             }

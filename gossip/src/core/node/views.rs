@@ -117,7 +117,6 @@ impl Node {
         let Identity { id, incarnation, storage, .. } = &record.identity;
         if left {
             self.cx.events.push(Event::Left { id: id.clone(), incarnation: *incarnation });
-            self.seeds.note_leave(&mut self.cx, record.addr);
         } else {
             // It may only be partitioned, and then rejoins at this address.
             self.seeds.dead.remember(record.addr, key);

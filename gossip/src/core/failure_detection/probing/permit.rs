@@ -23,8 +23,8 @@ pub(crate) enum Purpose {
     Sweep,
     /// What a voter is to say about a member that it does not observe.
     Poll,
-    /// Whether a seed that has left runs again.
-    DepartedSeed,
+    /// Whether a node runs at a seed's address at which there is no member.
+    AbsentSeed,
     /// Whether a peer is at another address.
     Address,
     /// Whether a process still runs whose name another claims.
@@ -42,7 +42,7 @@ impl Purpose {
             Self::Link => Some(Work::LinkTests),
             Self::Sweep => Some(Work::Sweep),
             Self::Poll => Some(Work::Polls),
-            Self::DepartedSeed => Some(Work::Joins),
+            Self::AbsentSeed => Some(Work::Joins),
             Self::Address | Self::NameConflict | Self::OutageNotice => None,
         }
     }
