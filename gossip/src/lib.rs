@@ -46,7 +46,7 @@
 //!
 //! The library logs through `tracing`. Install a subscriber, such as `tracing_subscriber::fmt`, so
 //! that you see its warnings. For example, a node with a wrong seed address starts without an error
-//! and runs alone, and a warning in the log tells you why. Log lines are passed to the subscriber
+//! but never joins, and a warning in the log tells you why. Log lines are passed to the subscriber
 //! on a separate thread, so a log that blocks cannot stop a node. The subscriber's callbacks for
 //! spans do run on the node's thread, so do not let them write to a log that may block, as
 //! `with_span_events(FmtSpan::ENTER)` would.

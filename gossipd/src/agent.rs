@@ -81,19 +81,19 @@ impl Agent {
         &self.0.node
     }
 
-    /// Whether the member has caught up with the cluster since it was started.
-    pub(crate) async fn has_joined(&self) -> Result<bool, Stopped> {
+    /// Whether the member has joined its cluster, or has started alone.
+    pub(crate) async fn is_ready(&self) -> Result<bool, Stopped> {
         self.0.joining.is_over(self.node()).await
     }
 
     /// Fails until then, because the member would seem to be the only one.
-    pub(crate) async fn require_joined(&self) -> Result<(), Problem> {
-        if self.has_joined().await? { Ok(()) } else { Err(Problem::joining()) }
+    pub(crate) async fn require_ready(&self) -> Result<(), Problem> {
+        if self.is_ready().await? { Ok(()) } else { Err(Problem::joining()) }
     }
 
     /// Also fails during a rejoin, when a running member may be missing from the list.
     pub(crate) async fn require_member_list(&self, unlisted: &NodeId) -> Result<(), Problem> {
-        self.require_joined().await?;
+        self.require_ready().await?;
         if self.0.joining.is_rejoining(self.node(), unlisted).await? {
             Err(Problem::joining())
         } else {

@@ -53,7 +53,7 @@ pub(super) struct Feeds {
     pause_until: Duration,
     /// Whether the node has been ready. Until then it would be alone in its pools, and own every
     /// key.
-    has_joined: bool,
+    is_ready: bool,
 }
 
 /// Changes whenever a pool or a holder may have.
@@ -70,7 +70,7 @@ impl Feeds {
         self.drop_unused();
         match request {
             Request::Pool(mut tracker, answer) => {
-                if self.has_joined {
+                if self.is_ready {
                     tracker.update_from(now, core);
                 }
                 let (sender, receiver) = watch::channel(tracker.snapshot().clone());
@@ -97,8 +97,8 @@ impl Feeds {
     }
 
     /// Makes the next [`refresh`](Self::refresh) fill the pools at once.
-    pub(super) fn handle_joined(&mut self) {
-        (self.has_joined, self.published, self.pause_until) = (true, None, Duration::ZERO);
+    pub(super) fn handle_ready(&mut self) {
+        (self.is_ready, self.published, self.pause_until) = (true, None, Duration::ZERO);
     }
 
     /// When [`refresh`](Self::refresh) has something to do.
@@ -143,7 +143,7 @@ impl Feeds {
 
     /// Returns how many members it has read.
     fn refresh_pools(&mut self, core: &Core, now: Duration) -> usize {
-        if self.pools.is_empty() || !self.has_joined {
+        if self.pools.is_empty() || !self.is_ready {
             return 0;
         }
         for (tracker, sender) in &mut self.pools {
@@ -273,7 +273,7 @@ mod tests {
 
     fn pool(feeds: &mut Feeds, core: &Core) -> watch::Receiver<Snapshot> {
         let tracker = Tracker::new(core.identity().id.clone(), Filter::default(), HOLD_DEFAULT);
-        feeds.handle_joined();
+        feeds.handle_ready();
         let (answer, mut answered) = oneshot::channel();
         feeds.handle(core, Duration::ZERO, Request::Pool(Box::new(tracker), answer));
         answered.try_recv().expect("answered")

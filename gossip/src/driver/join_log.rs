@@ -1,8 +1,9 @@
-//! Warns that the node cannot join. It then runs alone, and owns every key of its pools.
+//! Warns that the node cannot join.
 
 use std::net::SocketAddr;
 use std::time::Duration;
 
+use super::contact::MemberContact;
 use crate::core::events::event::Refusal;
 use crate::log;
 
@@ -20,11 +21,23 @@ pub(super) struct JoinLog {
 }
 
 impl JoinLog {
-    pub(super) fn handle_silence(&mut self, seeds: &[SocketAddr], now: Duration) {
+    pub(super) fn handle_silence(
+        &mut self,
+        seeds: &[SocketAddr],
+        contact: MemberContact,
+        now: Duration,
+    ) {
         let is_due = self.silence.record(now);
         if is_due {
-            let advice = "no seed answers, so this node runs alone: start a seed, or check the \
-                          seeds' addresses and keys, and that UDP passes in both directions";
+            let consequence = match contact {
+                MemberContact::Joining => "is not ready, and its pools are empty",
+                MemberContact::Alone => "runs alone",
+                MemberContact::Joined => "cannot reach its cluster",
+            };
+            let advice = format!(
+                "no seed responds, so this node {consequence}: start a seed, or check the seeds' \
+                 addresses and keys, and that UDP passes in both directions"
+            );
             let seeds = seeds.to_vec();
             log::defer(move || tracing::warn!(?seeds, advice, "gossip.seeds_silent"));
         }

@@ -7,8 +7,10 @@ use std::time::Duration;
 
 use tokio::sync::oneshot;
 
+use super::contact::MemberContact;
 use super::first_node::FirstNode;
 use crate::core::Node as Core;
+use crate::core::types::quorum_status::QuorumStatus;
 use crate::{Incarnation, NodeId, log};
 
 /// How long the first heartbeats of the neighbours are awaited. With the time until the task next
@@ -28,7 +30,7 @@ pub(super) struct Joining {
     first_node: FirstNode,
     /// When the core first had the members.
     caught_up_at: Option<Duration>,
-    is_ready: bool,
+    contact: MemberContact,
     questions: Vec<Question>,
 }
 
@@ -37,12 +39,16 @@ impl Joining {
         if !first_node.has_members(core) {
             core.set_may_catch_up(Some(false));
         }
-        Self { first_node, caught_up_at: None, is_ready: false, questions: Vec::new() }
+        Self {
+            first_node,
+            caught_up_at: None,
+            contact: MemberContact::Joining,
+            questions: Vec::new(),
+        }
     }
 
-    /// Whether [`Node::ready`](crate::Node::ready) may return. It never becomes false again.
-    pub(super) fn is_ready(&self) -> bool {
-        self.is_ready
+    pub(super) fn contact(&self) -> MemberContact {
+        self.contact
     }
 
     pub(super) fn add(&mut self, question: Question) {
@@ -57,7 +63,7 @@ impl Joining {
         clock: impl FnOnce() -> Duration,
         is_first_seed: impl FnOnce() -> bool,
     ) -> bool {
-        if self.is_ready && self.questions.is_empty() {
+        if self.contact == MemberContact::Joined && self.questions.is_empty() {
             return false;
         }
         let now = clock();
@@ -69,23 +75,45 @@ impl Joining {
                 None => self.questions.push(question),
             }
         }
-        if self.is_ready {
-            return false;
-        }
-        if !self.first_node.has_members(core) {
-            self.is_ready = self.first_node.may_serve_alone(core, now, is_first_seed);
-            if self.is_ready {
-                core.set_may_catch_up(Some(true));
-                let advice = "no other node has responded, so this one serves alone: it keeps \
-                              trying its seeds, and other nodes can join it";
-                log::defer(move || tracing::info!(advice, "gossip.alone"));
+        let was_ready = self.contact.is_ready();
+        match self.contact {
+            MemberContact::Joining if self.first_node.has_members(core) => {
+                self.await_heartbeats(core, now);
             }
-            return self.is_ready;
+            MemberContact::Joining => self.await_seeds(core, now, is_first_seed),
+            // A node in quorum is in its cluster, even if it is the only voter and member.
+            MemberContact::Alone
+                if self.first_node.has_members(core)
+                    || core.quorum().quorum_status() == QuorumStatus::InQuorum =>
+            {
+                self.contact = MemberContact::Joined;
+            }
+            MemberContact::Alone | MemberContact::Joined => {}
         }
+        self.contact.is_ready() && !was_ready
+    }
+
+    fn await_seeds(
+        &mut self,
+        core: &mut Core,
+        now: Duration,
+        is_first_seed: impl FnOnce() -> bool,
+    ) {
+        if self.first_node.may_serve_alone(core, now, is_first_seed) {
+            self.contact = MemberContact::Alone;
+            core.set_may_catch_up(Some(true));
+            let advice = "no other node has responded, so this one serves alone: it keeps trying \
+                          its seeds, and other nodes can join it";
+            log::defer(move || tracing::info!(advice, "gossip.alone"));
+        }
+    }
+
+    fn await_heartbeats(&mut self, core: &mut Core, now: Duration) {
         core.set_may_catch_up(None);
         let caught_up_at = *self.caught_up_at.get_or_insert(now);
         let is_overdue = now >= caught_up_at + HEARTBEAT_WAIT_INTERVALS * core.config().interval();
-        self.is_ready = is_overdue || !core.awaits_first_heartbeats();
-        self.is_ready
+        if is_overdue || !core.awaits_first_heartbeats() {
+            self.contact = MemberContact::Joined;
+        }
     }
 }

@@ -185,7 +185,6 @@ impl Leases {
         while self.remove_ended(core) || self.deliver_grants(core) || self.release_stray(core) {}
         self.status.publish_storage(core.quorum().storage());
         self.status.publish_clock(core.clock());
-        self.status.publish_voter_contact(core.reaches_voters_until());
         self.status.publish(core.quorum().quorum_status(), core.quorum().lease_until());
     }
 

@@ -11,6 +11,7 @@ mod address_log;
 mod blocked_runtime;
 pub(crate) mod clock;
 pub(crate) mod command;
+pub(crate) mod contact;
 pub(crate) mod disk_thread;
 pub(crate) mod dns;
 pub(crate) mod encryption;

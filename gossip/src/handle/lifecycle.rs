@@ -3,6 +3,7 @@
 use super::{Builder, Node};
 use crate::Incarnation;
 use crate::driver::Command;
+use crate::driver::contact::MemberContact;
 use crate::error::{StopReason, Stopped};
 
 /// # Starting and stopping
@@ -33,17 +34,19 @@ impl Node {
     /// [`Event::Ready`](crate::Event::Ready) is emitted in every incarnation.
     pub async fn ready(&self) -> Result<(), Stopped> {
         let mut status = self.shared.status.clone();
-        match status.wait_for(|s| s.ready || s.stopped.is_some()).await {
-            Ok(status) if status.ready => Ok(()),
+        match status.wait_for(|s| s.contact.is_ready() || s.stopped.is_some()).await {
+            Ok(status) if status.contact.is_ready() => Ok(()),
             _ => Err(self.why_stopped()),
         }
     }
 
-    /// Whether this node has reached its cluster, or has no other seed to reach. Unlike
-    /// [`ready`](Self::ready), this does not count a start alone, after which a cluster may still
-    /// exist elsewhere.
+    /// Whether this node has reached its cluster, or had no seeds and was [`ready`](Self::ready) at
+    /// once.
+    ///
+    /// It is false on a node that has started alone, because its cluster may exist elsewhere. It
+    /// becomes true when that node meets another member or is in quorum, and then stays true.
     pub fn has_joined(&self) -> bool {
-        self.shared.status.borrow().has_joined
+        self.shared.status.borrow().contact == MemberContact::Joined
     }
 
     /// Waits until this node's incarnation is higher than `before`, and returns it.

@@ -160,9 +160,9 @@ impl Node {
     ///
     /// The call scans all members. To route requests, build a pool once instead.
     pub async fn workers(&self) -> Result<Vec<Member>, Stopped> {
-        let has_joined = self.shared.status.borrow().ready;
+        let is_ready = self.shared.status.borrow().contact.is_ready();
         self.ask(move |core, _| {
-            let mut members = if has_joined { core.members_of_default_pool() } else { Vec::new() };
+            let mut members = if is_ready { core.members_of_default_pool() } else { Vec::new() };
             members.retain(|member| member.record.identity.id != core.identity().id);
             members
         })

@@ -60,9 +60,14 @@ impl Node {
         self.shared.shared_status.quorum_status()
     }
 
-    /// Whether this node has lost contact with a majority of the voters, so that they may have
-    /// declared it dead. It is false in a cluster without voters, and true once the node has
-    /// stopped.
+    /// Whether this node is out of contact with a majority of the voters, so that they may have
+    /// declared it dead. It is true until the node first reaches them, whenever it has lost them,
+    /// and once it has stopped.
+    ///
+    /// A node knows of voters from its [`view`](Self::view), from
+    /// [`Builder::voters`](crate::Builder::voters) or from its [store](crate::store). With none of
+    /// these, the result is false. So give a node without a data directory the setting `voters`,
+    /// although it does not vote, or it cannot tell that it has started behind a partition.
     ///
     /// Unlike [`quorum_status`](Self::quorum_status), this works in a cluster of any size, because
     /// neighbours report when they last heard the voters. It becomes true after at most 20

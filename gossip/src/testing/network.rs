@@ -124,6 +124,13 @@ impl Network {
         for node in &nodes {
             node.cluster_id().await?;
         }
+        for node in &nodes {
+            // No event reports the contact with the voters. The request fails if the node stops.
+            while node.is_cut_off() {
+                node.identity().await?;
+                tokio::time::sleep(Duration::from_millis(1)).await;
+            }
+        }
         Ok(nodes)
     }
 

@@ -50,7 +50,7 @@ pub(super) async fn ready(
         |word, message: &str| Err(Problem::new(StatusCode::SERVICE_UNAVAILABLE, word, message));
     // A member whose voters are lost has nobody to catch up with, and its application need not wait
     // for the takeover.
-    if !agent.has_joined().await?
+    if !agent.is_ready().await?
         && !node.store_status().await?.is_some_and(|store| store.voters_lost)
     {
         return Err(Problem::joining());

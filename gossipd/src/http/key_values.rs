@@ -278,7 +278,7 @@ async fn state_of(agent: &Agent, name: &str) -> Result<(NodeId, MemberState), Pr
 
 /// Until then, "there is none" might only mean that it has not arrived.
 async fn require_caught_up(agent: &Agent) -> Result<(), Problem> {
-    agent.require_joined().await?;
+    agent.require_ready().await?;
     // The answer is there at once, or not yet.
     Ok(timeout(Duration::ZERO, agent.node().state().caught_up())
         .await

@@ -21,7 +21,7 @@ pub(super) async fn members(
 ) -> Result<Json<Members>, Problem> {
     // The whole list shows what this member knows, but `usable` is for routing.
     if params.iter().any(|(name, value)| name == "usable" && value != "false") {
-        agent.require_joined().await?;
+        agent.require_ready().await?;
     }
     let (listed, exclusions) = (agent.node().members().await?, agent.exclusions().await?);
     let readings = agent.node().detectors().await?;

@@ -8,7 +8,6 @@ use axum::response::{IntoResponse as _, Response};
 use gossip::Node;
 use gossip::lease::LeaseName;
 use gossip::pool::{self, Filter};
-use gossip::voters::QuorumStatus;
 use serde::Deserialize;
 use tokio::time::timeout;
 
@@ -29,7 +28,7 @@ pub(super) async fn pool(
     let (watch, keepalive) =
         (take_flag(&mut params, "watch")?, take_flag(&mut params, "keepalive")?);
     let filter = filter(params, "watch, keepalive")?;
-    agent.require_joined().await?;
+    agent.require_ready().await?;
     let pool = agent.pool().await?.clone();
     let mut members = pool.snapshot().select(&filter);
     if !watch {
@@ -64,7 +63,7 @@ pub(super) async fn placement(
     })?;
     let across_zones = take_flag(&mut params, "across-zones")?;
     let filter = filter(params, "key=KEY, replicas=COUNT, across-zones")?;
-    agent.require_joined().await?;
+    agent.require_ready().await?;
     let members = agent.pool().await?.snapshot().select(&filter);
     Ok(Json(if across_zones {
         peers(agent.node(), members.replicas_across_zones(key).take(count.get()))
@@ -90,7 +89,7 @@ pub(super) async fn holder(
 ) -> Result<Response, Problem> {
     let lease = LeaseName::new(&name)
         .map_err(|error| Problem::invalid(format!("the name of the lease: {error}")))?;
-    // A member that has started alone cannot tell whether a lease is held elsewhere.
+    // A member that is joining, or has started alone, cannot tell whether a lease is held elsewhere.
     if !agent.node().has_joined() {
         return Err(Problem::joining());
     }
@@ -100,7 +99,7 @@ pub(super) async fn holder(
         unknown,
     };
     if !params.watch.0 {
-        if is_cut_off(agent.node()) {
+        if agent.node().is_cut_off() {
             return Err(Problem::isolated());
         }
         return Ok(Json(describe(agent.node().holder(&name).await?, false)).into_response());
@@ -109,7 +108,7 @@ pub(super) async fn holder(
     watcher.stream(params.keepalive.0, async move |out| {
         let mut sent = None;
         while !matches!(timeout(CONTACT_CHECK_PERIOD, holders.next()).await, Ok(Err(_))) {
-            let unknown = is_cut_off(agent.node());
+            let unknown = agent.node().is_cut_off();
             let latest = (holders.current().filter(|_| !unknown), unknown);
             if sent.as_ref() == Some(&latest) {
                 continue;
@@ -126,12 +125,6 @@ pub(super) async fn holder(
 
 /// How often a watch on a holder looks whether the member is cut off, which no event reports.
 const CONTACT_CHECK_PERIOD: Duration = Duration::from_millis(250);
-
-/// Whether a lease may have passed on without this member's knowledge.
-fn is_cut_off(node: &Node) -> bool {
-    node.is_cut_off()
-        || matches!(node.quorum_status(), QuorumStatus::Isolated | QuorumStatus::Evicted)
-}
 
 fn peers<'a>(node: &Node, peers: impl Iterator<Item = &'a pool::Peer>) -> Peers {
     let members: Vec<Peer> = peers.map(Peer::from).collect();

@@ -26,7 +26,7 @@ pub(super) async fn own(ToRead(agent): ToRead) -> Result<Json<Own>, Problem> {
         addr: node.addr(),
         addr_lost: is_lost(node.addr()),
         uptime: agent.started().elapsed().as_secs_f64(),
-        ready: agent.has_joined().await?,
+        ready: agent.is_ready().await?,
         not_ready: !metadata.is_ready(),
         draining: metadata.is_draining(),
         partially_connected: own_exclusion(&agent).await? == Some(Exclusion::PartiallyConnected),

@@ -123,7 +123,10 @@ impl Agent {
         more: &[&str],
     ) -> Command {
         let mut run = gossipd_at(&dir.join("api.sock"));
-        run.args(["run", "--cluster", &cluster_name(), "--bind", "127.0.0.1:0", "--name", name]);
+        run.args(["run", "--cluster", &cluster_name(), "--name", name]);
+        if !more.contains(&"--bind") {
+            run.args(["--bind", "127.0.0.1:0"]);
+        }
         if !more.contains(&"--store") {
             run.arg("--data").arg(dir.join("data"));
         }

@@ -5,6 +5,7 @@
 mod agents;
 mod alerts;
 mod commands;
+mod contact;
 mod deadlines;
 mod defaults;
 mod deploy;

@@ -2,7 +2,6 @@
 
 use std::collections::BTreeSet;
 use std::io::Write as _;
-use std::net::UdpSocket;
 use std::process::Stdio;
 
 use serde_json::Value;
@@ -98,20 +97,6 @@ fn a_watcher_sees_members_come_and_crash_and_no_empty_pool_when_its_agent_ends()
     n1.ask(&["leave"]);
     assert_eq!(pools.last().filter(Vec::is_empty), None);
     assert_eq!(watch.wait().expect("it ends").code(), Some(69));
-}
-
-#[test]
-fn a_member_that_has_not_joined_places_nothing() {
-    let silent = UdpSocket::bind("127.0.0.1:0").expect("a socket");
-    let agent = Agent::launch(
-        "n1",
-        None,
-        &["--seeds", &silent.local_addr().expect("an address").to_string()],
-    );
-    eventually("the member runs", || agent.run(&["members"]).status.success());
-    for command in [&["pool"][..], &["place", "key"], &["holder", "leader"]] {
-        assert_eq!(agent.run(command).status.code(), Some(69), "{command:?}");
-    }
 }
 
 #[test]

@@ -29,8 +29,7 @@ fn the_first_member_says_why_it_is_not_ready() {
     let silent = std::net::UdpSocket::bind("127.0.0.1:0").unwrap();
     let n1 = Agent::launch("n1", None, &["--seeds", &silent.local_addr().unwrap().to_string()]);
     eventually("its events say so", || {
-        String::from_utf8_lossy(&n1.run(&["watch", "--past"]).stdout)
-            .contains("start the next node")
+        String::from_utf8_lossy(&n1.run(&["watch", "--past"]).stdout).contains("start a seed")
     });
     let waited = n1.run(&["wait", "ready", "--timeout", "0"]);
     assert!(String::from_utf8_lossy(&waited.stderr).contains("start the second"), "{waited:?}");

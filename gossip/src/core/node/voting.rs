@@ -36,7 +36,8 @@ impl Node {
     }
 
     /// Until when, on the `boot` clock, a majority of the voters counts as within reach, unless
-    /// this node or its neighbours hear them again. `None` if the node knows of no voters.
+    /// this node or its neighbours hear them again. It is zero if this incarnation has had no news
+    /// of them, and `None` without a view.
     pub fn reaches_voters_until(&self) -> Option<Duration> {
         self.voting.reaches_voters_until()
     }

@@ -18,6 +18,7 @@ use tokio::time::{Timeout, timeout};
 pub use self::end_cause::EndCause;
 pub(crate) use self::lease_cell::LeaseCell;
 use super::clock::Clocks;
+use super::contact::VoterContact;
 use super::state_feed::StateFeed;
 use crate::core::clocks::Clock;
 use crate::core::consensus::quorum::{Moment, StorageState};
@@ -44,8 +45,7 @@ struct Published {
     until: Moment,
     quorum_status: QuorumStatus,
     storage: StorageState,
-    /// Until when the voters count as within reach, on the `boot` clock.
-    reaches_voters_until: Option<Duration>,
+    voter_contact: VoterContact,
     clock: Option<Clock>,
     /// The latest clock reading of any handle. It is used if the clocks appear to go back, so that
     /// no lease revives (V6).
@@ -90,8 +90,8 @@ impl SharedStatus {
         self.lock().storage = storage;
     }
 
-    pub(super) fn publish_voter_contact(&self, until: Option<Duration>) {
-        self.lock().reaches_voters_until = until;
+    pub(super) fn publish_voter_contact(&self, contact: VoterContact) {
+        self.lock().voter_contact = contact;
     }
 
     pub(super) fn publish_clock(&self, clock: Clock) {
@@ -104,7 +104,7 @@ impl SharedStatus {
         let mut published = self.lock();
         published.until = Moment::default();
         published.clock = None;
-        published.reaches_voters_until = Some(Duration::ZERO);
+        published.voter_contact = VoterContact::Lost;
     }
 
     /// The estimate of the cluster time, and a clock reading to evaluate it with.
@@ -126,14 +126,12 @@ impl SharedStatus {
         }
     }
 
-    /// Whether the node has lost its quorum, or has had no news of most voters for too long.
+    /// Whether the node knows of voters, and is not in contact with them now.
     pub(crate) fn is_cut_off(&self) -> bool {
-        if matches!(self.quorum_status(), QuorumStatus::Isolated | QuorumStatus::Evicted) {
-            return true;
-        }
+        let quorum_status = self.quorum_status();
         let mut published = self.lock();
         let now = published.read(&self.clocks);
-        published.reaches_voters_until.is_some_and(|until| now.boot >= until)
+        published.voter_contact.at(now.boot, quorum_status).is_cut_off()
     }
 
     /// How long the node stays in quorum without further vouchers. `None` if it is not in quorum.

@@ -17,6 +17,7 @@ impl Task {
         // This comes first: lease handles must be invalid before other nodes learn that the leases
         // are free (T1).
         self.leases.reconcile(&mut self.core);
+        self.publisher.publish_voter_contact(&self.core, || self.clocks.boot());
         // The write starts before anything is sent. The core holds back messages that depend on it
         // until it succeeds.
         if self.writer.is_idle()
@@ -40,7 +41,7 @@ impl Task {
             || self.seeds.is_first_own(),
         );
         if has_become_ready {
-            self.feeds.handle_joined();
+            self.feeds.handle_ready();
         }
         self.feeds.refresh(&self.core, || self.clocks.boot());
         self.level_waits.refresh(&self.core, || self.clocks.boot());
@@ -65,7 +66,7 @@ impl Task {
             self.publisher.publish_event(event);
         }
         self.incidents.end_events(|| self.clocks.boot());
-        self.publisher.publish_status(&self.core, self.joining.is_ready());
+        self.publisher.publish_status(&self.core, self.joining.contact());
         self.reason_to_stop()
     }
 
@@ -97,7 +98,8 @@ impl Task {
                 // With a store, a node that has taken over is ready, and the former voters that
                 // were its seeds stay silent.
                 if !self.seeds.addrs().is_empty() || !self.core.is_ready() {
-                    self.joins.handle_silence(self.seeds.addrs(), self.clocks.boot());
+                    let contact = self.joining.contact();
+                    self.joins.handle_silence(self.seeds.addrs(), contact, self.clocks.boot());
                 }
                 self.seeds.look_up(&self.clocks);
             }

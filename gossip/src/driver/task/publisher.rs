@@ -1,11 +1,13 @@
 //! Publishes the core's events and status to the handles.
 
 use std::sync::Arc;
+use std::time::Duration;
 
 use tokio::sync::{broadcast, watch};
 
 use crate::core::Node as Core;
 use crate::core::types::view::ClusterId;
+use crate::driver::contact::{MemberContact, VoterContact};
 use crate::driver::error::StopReason;
 use crate::driver::shared_status::SharedStatus;
 use crate::{Event, Incarnation};
@@ -15,10 +17,7 @@ use crate::{Event, Incarnation};
 pub(crate) struct Status {
     /// Increases whenever members or opinions change, also across incarnations.
     pub(crate) revision: u64,
-    /// Whether [`Node::ready`](crate::Node::ready) may return.
-    pub(crate) ready: bool,
-    /// Whether the core has been ready.
-    pub(crate) has_joined: bool,
+    pub(crate) contact: MemberContact,
     /// The cluster id, once known.
     pub(crate) cluster_id: Option<ClusterId>,
     /// The current incarnation; `None` before the first.
@@ -35,6 +34,7 @@ pub(super) struct Publisher {
     status: watch::Sender<Status>,
     /// The core's revision when the status was last published.
     core_revision: u64,
+    voter_contact: VoterContact,
 }
 
 impl Publisher {
@@ -42,10 +42,21 @@ impl Publisher {
         status: watch::Sender<Status>,
         events: broadcast::Sender<Event>,
         shared_status: Arc<SharedStatus>,
-        incarnation: Incarnation,
+        core: &Core,
     ) -> Self {
-        status.send_modify(|s| s.incarnation = Some(incarnation));
-        Self { shared_status, events, status, core_revision: 0 }
+        status.send_modify(|s| s.incarnation = Some(core.identity().incarnation));
+        let voter_contact = VoterContact::at_start(core);
+        shared_status.publish_voter_contact(voter_contact);
+        Self { shared_status, events, status, core_revision: 0, voter_contact }
+    }
+
+    /// Publishes the contact with the voters, if it has changed.
+    pub(super) fn publish_voter_contact(&mut self, core: &Core, clock: impl FnOnce() -> Duration) {
+        let contact = self.voter_contact.updated(core, clock);
+        if contact != self.voter_contact {
+            self.voter_contact = contact;
+            self.shared_status.publish_voter_contact(contact);
+        }
     }
 
     pub(super) fn publish_event(&self, event: Event) {
@@ -60,15 +71,14 @@ impl Publisher {
 
     /// Publishes what has changed in the status. It is read from the core's state, because events
     /// may be dropped.
-    pub(super) fn publish_status(&mut self, core: &Core, ready: bool) {
+    pub(super) fn publish_status(&mut self, core: &Core, contact: MemberContact) {
         let cluster_id = core.quorum().view().map(|view| view.cluster_id);
         self.status.send_if_modified(|s| {
-            let before = (s.ready, s.has_joined, s.cluster_id);
-            s.ready = ready;
-            s.has_joined |= core.is_ready();
+            let before = (s.contact, s.cluster_id);
+            s.contact = contact;
             // A new incarnation starts without this, but handles keep what they have learnt.
             s.cluster_id = cluster_id.or(s.cluster_id);
-            before != (s.ready, s.has_joined, s.cluster_id)
+            before != (s.contact, s.cluster_id)
         });
         let revision = core.revision();
         if revision != self.core_revision {

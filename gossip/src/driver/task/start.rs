@@ -143,8 +143,7 @@ pub(crate) fn start(
         core.handle_exit(clocks.now(), notice);
     }
     let leases = Leases::new(launch.shared_status.clone(), handles.sender.clone()).inherit(&core);
-    let publisher =
-        Publisher::new(status, events, launch.shared_status, core.identity().incarnation);
+    let publisher = Publisher::new(status, events, launch.shared_status, &core);
     let seed_probe =
         launch.has_udp_socket.then(|| SeedProbe::new(launch.seeds.bound, clocks.boot()));
     let address_check = launch.has_udp_socket.then(|| AddressCheck::new(launch.seeds.bound));

@@ -74,9 +74,8 @@ fn describe(f: &mut Formatter<'_>, event: &Event) -> fmt::Result {
         Event::SeedsSilent { rounds } => {
             write!(
                 f,
-                "no seed has answered {rounds} rounds of join requests; this node may be cut off, \
-                 so it is not ready until it reaches another node: in a new cluster, start the \
-                 next node without waiting for this one"
+                "no seed has answered {rounds} rounds of join requests, so this node may be cut \
+                 off: start a seed, or check the seeds' addresses and keys"
             )
         }
         Event::SeedOfOtherCluster { addr } => {

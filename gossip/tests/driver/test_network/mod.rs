@@ -1,5 +1,6 @@
 //! The test network itself: each fault has its effect, and each failure is reported.
 
+mod contact;
 mod incidents;
 mod join_warnings;
 mod mistakes;

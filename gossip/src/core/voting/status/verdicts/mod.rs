@@ -26,7 +26,7 @@ use crate::core::types::view::{Cause, Epoch, Tombstone, View};
 /// A voter is in touch if it was alive at most this long ago (E3). That is enough for the report to
 /// pass through several neighbours. With more, a node that has lost the voters would go on calling
 /// members alive for longer.
-const IN_TOUCH_INTERVALS: u32 = 20;
+pub(crate) const IN_TOUCH_INTERVALS: u32 = 20;
 
 #[derive(Debug, Clone, Default)]
 pub(crate) struct Verdicts {
@@ -38,7 +38,8 @@ pub(crate) struct Verdicts {
     pub(crate) contacts: Contacts,
     /// The voters that were in touch at the last update.
     pub(crate) in_touch: InTouch,
-    /// Until when a majority of the voters counts as in touch. `None` without a view.
+    /// Until when a majority of the voters counts as in touch. It is zero until they have been
+    /// heard, and `None` without a view.
     pub(crate) majority_until: Option<Duration>,
 }
 
@@ -183,11 +184,9 @@ impl Verdicts {
             slowest = slowest.max(peer.silence.detector.interval());
         }
         let window = cx.deaf_after.min(IN_TOUCH_INTERVALS * slowest);
-        // The first reports get as long to arrive as any others. A change of the voters drops the
-        // reports, but does not cut this node off.
-        let before = self.majority_until.unwrap_or(now + window);
-        let reported = self.contacts.majority_alive_at().map_or(before, |at| at + window);
-        self.majority_until = Some(before.max(reported));
+        // A change of the voters drops the reports, but does not cut this node off.
+        let reported = self.contacts.majority_alive_at().map_or(Duration::ZERO, |at| at + window);
+        self.majority_until = self.majority_until.max(Some(reported));
         self.contacts.since(now.saturating_sub(window))
     }
 
