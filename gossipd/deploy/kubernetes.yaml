@@ -63,8 +63,8 @@ spec:
       automountServiceAccountToken: false
       # The variables of a service called gossip would look like settings.
       enableServiceLinks: false
-      # 30 s for your program, and then eight lease lengths and 2 s in which a voter hands its vote
-      # over.
+      # 30 s for your program, and then eight lease lengths and 3 s in which the member drains and
+      # hands its vote over.
       terminationGracePeriodSeconds: 75
       # Both containers are in one group, so that yours may use the socket. Only the member's own
       # user may change the cluster.

@@ -14,7 +14,7 @@ use gossip::report::Report;
 use gossip::voters::StorageState;
 use gossip::{Builder, Node};
 use tokio::net::TcpListener;
-use tokio::time::{sleep, timeout};
+use tokio::time::{Instant, sleep, sleep_until, timeout};
 
 use crate::access::{AppState, Caller};
 use crate::agent::Agent;
@@ -38,6 +38,9 @@ const START_WAIT: Duration = Duration::from_secs(5);
 /// How long the last answers may take after a handover. The leases are running out until the next
 /// agent has started.
 const HANDOVER_FLUSH_TIMEOUT: Duration = Duration::from_millis(100);
+/// How long the other members get to learn of a drain. That typically takes less than 0.2 s, even
+/// between regions, and a longer wait would delay every stop.
+const DRAIN_WAIT: Duration = Duration::from_secs(1);
 
 /// Runs a member until it has left the cluster, or has to stop.
 pub(crate) async fn run(
@@ -197,9 +200,7 @@ async fn end(agent: &Agent, request: Request, handover_path: &Path) -> Result<St
         return Ok(StopReason::Shutdown);
     }
     agent.leave();
-    // The holders may take long to finish. This drain is neither stored nor handed over, and fails
-    // only if the node has stopped.
-    _ = node.set_draining(true).await;
+    let drain = Drain::begin(node).await;
     if request == Request::HandOver {
         let metadata = agent.metadata_for_handover().await;
         if let Err(error) = handover::write(handover_path, None, Vec::new(), metadata) {
@@ -209,12 +210,35 @@ async fn end(agent: &Agent, request: Request, handover_path: &Path) -> Result<St
         }
     }
     agent.client_leases().end().await;
+    drain.wait().await;
     Ok(match node.leave().await {
         Ok(leave) => {
             StopReason::Left { acknowledged: leave.acknowledged, notified: leave.notified }
         }
         Err(Stopped(reason)) => reason,
     })
+}
+
+/// The drain before a leave. It is neither stored nor handed over.
+struct Drain<'a> {
+    node: &'a Node,
+    began: Instant,
+}
+
+impl<'a> Drain<'a> {
+    async fn begin(node: &'a Node) -> Self {
+        // This fails only if the node has stopped.
+        _ = node.set_draining(true).await;
+        Self { node, began: Instant::now() }
+    }
+
+    /// Waits until the other members, if there are any, have had time to stop sending requests
+    /// here. The application may stop as soon as the agent has ended.
+    async fn wait(self) {
+        if self.node.members().await.is_ok_and(|members| members.len() > 1) {
+            sleep_until(self.began + DRAIN_WAIT).await;
+        }
+    }
 }
 
 /// Stops the node at once when the agent, which is ending already, is told again to leave.
@@ -265,4 +289,38 @@ async fn storage_recovered(node: &Node) {
 
 fn is_status(report: &Report) -> bool {
     matches!(report, Report::Ready { .. } | Report::Standing { .. } | Report::StorageFailed { .. })
+}
+
+#[cfg(test)]
+mod tests {
+    use gossip::testing::{Network, Outcome};
+
+    use super::*;
+
+    /// The time from the drain until the member may leave, if its holders take `holders` to finish.
+    async fn time_to_leave(node: &Node, holders: Duration) -> Duration {
+        let (began, drain) = (Instant::now(), Drain::begin(node).await);
+        sleep(holders).await;
+        drain.wait().await;
+        began.elapsed()
+    }
+
+    #[tokio::test(start_paused = true)]
+    async fn a_drain_lasts_a_second_with_the_wait_for_holders_unless_the_member_is_alone() -> Outcome
+    {
+        let network = Network::new(1);
+        let mut nodes = Vec::new();
+        for host in network.hosts(2) {
+            nodes.push(host.builder().start().await?);
+        }
+        sleep(Duration::from_secs(5)).await;
+        // From the second time on, the member is draining already, as after `gossipd drain`.
+        for (holders_ms, expected_ms) in [(0, 1000), (400, 1000), (3000, 3000)] {
+            let took = time_to_leave(&nodes[0], Duration::from_millis(holders_ms)).await;
+            assert_eq!(took, Duration::from_millis(expected_ms));
+        }
+        nodes[1].leave().await?;
+        assert_eq!(time_to_leave(&nodes[0], Duration::ZERO).await, Duration::ZERO);
+        Ok(())
+    }
 }
