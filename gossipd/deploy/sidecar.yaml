@@ -40,6 +40,7 @@ spec:
         # The brackets suit both IPv4 and IPv6.
         - {name: GOSSIP_BIND, value: "[$(POD_IP)]:7001"}
         - {name: GOSSIP_HTTP, value: "[$(POD_IP)]:7002"}
+        # The headless Service of voters.yaml, in this namespace.
         - {name: GOSSIP_SEEDS, value: "gossip-voters:7001"}
         - {name: GOSSIP_KEYS, value: /keys/ring}
         - {name: GOSSIP_META, value: role=web}
@@ -50,11 +51,19 @@ spec:
         - {name: GOSSIP_STATE_TOTAL_MAX, value: 16MiB}
         ports:
         - {name: gossip, containerPort: 7001, protocol: UDP}
-        - {name: http, containerPort: 7002}
+        # Not `http`: a Service with `targetPort: http` would find this port instead of yours.
+        - {name: gossip-http, containerPort: 7002}
         startupProbe:
-          httpGet: {path: /livez, port: http}
+          httpGet: {path: /livez, port: gossip-http}
           periodSeconds: 1
           failureThreshold: 60
+        livenessProbe:
+          httpGet: {path: /livez, port: gossip-http}
+          periodSeconds: 10
+          timeoutSeconds: 5
+          failureThreshold: 6
+          # An agent that fails this probe would not act on SIGTERM either.
+          terminationGracePeriodSeconds: 5
         resources:
           requests: {cpu: 20m, memory: 32Mi}
           limits: {memory: 64Mi}
@@ -72,27 +81,29 @@ spec:
         # Dockerfile.demo.
         image: localhost/web:1.0.0
         imagePullPolicy: IfNotPresent
-        # Each check that passes keeps the pod in the pools for another ten seconds.
+        # Each check that passes keeps the pod in the pools for another ten seconds. The check must
+        # give up before the probe times out, so that a hung service leaves the pools at once.
         readinessProbe:
           exec:
             command:
             - sh
             - -c
             - |
-              if [ ! -e /tmp/stopping ] && curl -fsS -o /dev/null http://localhost:8080/health; then
+              if [ ! -e /tmp/stopping ] &&
+                curl -fsS --max-time 1 -o /dev/null http://localhost:8080/health; then
                 gossipd set-ready true --ttl 10s
               else
                 gossipd set-ready false
                 exit 1
               fi
           periodSeconds: 2
-          timeoutSeconds: 1
+          timeoutSeconds: 2
         # Leaves the pools before the service stops. It waits for a probe that is under way, and
         # then for the other members. Unlike a drain, the file ends with this container.
         lifecycle:
           preStop:
             exec:
-              command: [sh, -c, "touch /tmp/stopping; sleep 1; gossipd set-ready false; sleep 2"]
+              command: [sh, -c, "touch /tmp/stopping; sleep 2; gossipd set-ready false; sleep 2"]
         securityContext:
           allowPrivilegeEscalation: false
           capabilities: {drop: [ALL]}

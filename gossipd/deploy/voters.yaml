@@ -14,7 +14,7 @@ metadata:
   labels: {app: gossip-voters}
 spec:
   clusterIP: None
-  # They have to find each other before any of them is ready.
+  # A pod is not ready until one of its seeds resolves, so without this none would ever be.
   publishNotReadyAddresses: true
   selector: {app: gossip-voters}
   ports:
@@ -85,6 +85,8 @@ spec:
         # The brackets suit both IPv4 and IPv6.
         - {name: GOSSIP_BIND, value: "[$(POD_IP)]:7001"}
         - {name: GOSSIP_HTTP, value: "[$(POD_IP)]:7002"}
+        # The pod's first DNS search domain completes these names, in any namespace and cluster
+        # domain. If you set `ndots` below 2, write them in full.
         - name: GOSSIP_SEEDS
           value: gossip-voters-0.gossip-voters:7001,gossip-voters-1.gossip-voters:7001,gossip-voters-2.gossip-voters:7001
         # For the first start only: take it out once `gossipd voters` lists them.

@@ -279,7 +279,9 @@ impl Resolved {
     fn warn(&self) {
         if !self.failed.is_empty() {
             let seeds = self.failed.clone();
-            log::defer(move || tracing::warn!(?seeds, "gossip.seed_unresolved"));
+            let advice = "check the names and DNS. A headless Kubernetes Service needs \
+                          `publishNotReadyAddresses: true`, or it lists no pod until one is ready";
+            log::defer(move || tracing::warn!(?seeds, advice, "gossip.seed_unresolved"));
         }
         for problem in &self.foreign {
             let problem = problem.to_string();
