@@ -26,13 +26,18 @@ pub(crate) struct Service {
     pub(crate) check: Vec<String>,
 }
 
-/// The pods of the `StatefulSet` or `Deployment` in a manifest of Kubernetes.
-pub(crate) fn kubernetes(manifest: &str) -> Pods {
+/// The `StatefulSet` or `Deployment` in a manifest of Kubernetes.
+fn workload(manifest: &str) -> Value {
     let mut documents =
         Deserializer::from_str(manifest).map(|document| Value::deserialize(document).unwrap());
     let is_pods =
         |document: &Value| matches!(document["kind"].as_str(), Some("StatefulSet" | "Deployment"));
-    let document = documents.find(is_pods).expect("the manifest has pods");
+    documents.find(is_pods).expect("the manifest has pods")
+}
+
+/// The pods of a manifest of Kubernetes.
+pub(crate) fn kubernetes(manifest: &str) -> Pods {
+    let document = workload(manifest);
     let (name, spec) = (text(&document["metadata"]["name"]).unwrap(), &document["spec"]);
     let mut containers = kubelet::containers(&spec["template"]["spec"]).unwrap().into_iter();
     Pods {
@@ -43,10 +48,14 @@ pub(crate) fn kubernetes(manifest: &str) -> Pods {
     }
 }
 
-/// The application's container in a manifest with one document.
+/// The specification of the pods in a manifest.
+pub(crate) fn pod(manifest: &str) -> Value {
+    workload(manifest)["spec"]["template"]["spec"].clone()
+}
+
+/// The application's container in a manifest.
 pub(crate) fn application(manifest: &str) -> Value {
-    let document: Value = serde_norway::from_str(manifest).unwrap();
-    document["spec"]["template"]["spec"]["containers"][0].clone()
+    pod(manifest)["containers"][0].clone()
 }
 
 /// The services of a compose file.

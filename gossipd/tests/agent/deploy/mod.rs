@@ -15,6 +15,7 @@
 mod manifest;
 mod net;
 mod pod;
+mod replicas;
 mod rollout;
 
 use std::collections::BTreeSet;
@@ -28,9 +29,11 @@ use std::time::{Duration, Instant};
 use manifest::{Pods, Service};
 use net::Net;
 use pod::{PROGRAM, Pod};
+use servers::kubelet::list;
 use tempfile::TempDir;
 
-use crate::process::Process;
+use crate::agents::eventually;
+use crate::process::{Process, unshare};
 
 const VOTERS: &str = include_str!("../../../deploy/voters.yaml");
 const SIDECAR: &str = include_str!("../../../deploy/sidecar.yaml");
@@ -177,6 +180,55 @@ fn state_fits_the_memory_limits() {
         assert!(file.contains("limits: {memory: 64Mi}"));
         assert!(file.contains("{name: GOSSIP_STATE_TOTAL_MAX, value: 16MiB}"));
     }
+}
+
+#[test]
+fn a_stuck_agent_is_restarted() {
+    let sidecar = |file| manifest::pod(file)["initContainers"][0].clone();
+    for agent in [manifest::application(VOTERS), sidecar(SIDECAR), sidecar(KUBERNETES)] {
+        let get = &agent["livenessProbe"]["httpGet"];
+        assert_eq!(get["path"], "/livez", "{agent}");
+        assert!(list(&agent["ports"]).any(|port| port["name"] == get["port"]), "{agent}");
+    }
+}
+
+/// A Service looks for its `targetPort` among the ports of sidecars too.
+#[test]
+fn a_sidecar_leaves_the_usual_port_names_to_the_application() {
+    for file in [SIDECAR, KUBERNETES] {
+        for port in list(&manifest::pod(file)["initContainers"][0]["ports"]) {
+            assert!(port["name"].as_str().unwrap().starts_with("gossip"), "{port}");
+        }
+    }
+}
+
+/// Without it, the Service waits for a ready pod, and each pod waits for the Service.
+const PUBLISH: &str = "publishNotReadyAddresses: true";
+
+#[test]
+fn a_headless_service_is_advised_only_with_pods_that_are_not_ready() {
+    for text in [
+        VOTERS,
+        include_str!("../../../../docs/how-to/deploy.md"),
+        include_str!("../../../../docs/how-to/kubernetes.md"),
+        include_str!("../../../../docs/reference/node-settings.md"),
+    ] {
+        assert!(text.contains(PUBLISH), "{}", text.lines().next().unwrap());
+    }
+}
+
+#[test]
+fn the_warning_of_an_unresolved_seed_says_what_a_headless_service_needs() {
+    // No name resolves without a network.
+    let Some(mut run) = unshare(&["--net"]) else { return };
+    let dir = tempfile::tempdir().unwrap();
+    run.args([PROGRAM, "--socket"]).arg(dir.path().join("api.sock"));
+    run.args(["run", "--cluster", "c", "--bind", "0.0.0.0:7001", "--insecure"]);
+    let log = dir.path().join("log");
+    run.args(["--seeds", "seed.invalid:7001"]).stderr(fs::File::create(&log).unwrap());
+    let _agent = Process::spawn(&mut run);
+    let has_advice = |line: &str| line.contains("gossip.seed_unresolved") && line.contains(PUBLISH);
+    eventually("the warning", || fs::read_to_string(&log).unwrap().lines().any(has_advice));
 }
 
 #[test]
