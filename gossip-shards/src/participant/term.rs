@@ -213,7 +213,7 @@ impl<'a, H: Handler> Term<'a, H> {
 
 impl<H: Handler> Drop for Term<'_, H> {
     /// Ends the lease although handlers may still have handles. Otherwise it would stay held if the
-    /// participant's future is dropped, and a leaving node would wait for its last permit.
+    /// participant's future is dropped, and a later leave would wait for its last permit.
     fn drop(&mut self) {
         self.lease.end_unless_checked(Duration::ZERO);
     }

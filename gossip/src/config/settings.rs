@@ -158,11 +158,10 @@ settings! {
     /// members of the whole cluster contact a seed in each period, however many members there are.
     seed_retry_max: Duration as Time = interval.max(10 * SECOND), check duration(interval, HOUR);
 
-    /// Sets how long a leaving node waits for its neighbours to acknowledge the leave. Default 20
-    /// intervals; 1 interval to 1 h.
+    /// Sets how long a leaving node waits at each step of [`Node::leave`](crate::Node::leave).
+    /// Default 20 intervals; 1 interval to 1 h.
     ///
-    /// If there are voters, the node first waits up to the same time for a view that records the
-    /// leave. So leaving may take twice this long.
+    /// Whatever this setting is, the node waits for a lease's permit that ends within 10 s.
     leave_timeout: Duration as Time = 20 * interval, check duration(interval, HOUR);
 
     /// Sets how long the record of a node that has left is kept, in order to reject stale updates

@@ -20,6 +20,10 @@ use crate::driver::shared_status::{EndCause, LeaseCell, SharedStatus};
 use crate::input_error::CommandError;
 use crate::log;
 
+/// A leave waits for a permit that ends within this time, because abandoning its lease would delay
+/// the next holder more than a crash. A supervisor would kill the process during a longer wait.
+const PERMIT_WAIT_MAX: Duration = Duration::from_secs(10);
+
 /// All lease handles and pending requests. Dropping this invalidates the handles.
 #[derive(Debug)]
 pub(super) struct Leases {
@@ -35,10 +39,18 @@ pub(super) struct Leases {
     revoked: BTreeMap<LeaseName, Arc<LeaseCell>>,
     /// Whether this node must hold no leases for now. Pending requests wait meanwhile.
     barred: bool,
-    /// During a leave that waits for revoked handles: when it stops waiting.
-    leave_by: Option<Duration>,
+    leave: Option<Leave>,
     /// The handles of the leases of the previous process, until the user fetches them.
     inherited: Vec<OwnedLease>,
+}
+
+/// How long a leave waits for revoked handles. Times are on the `boot` clock.
+#[derive(Debug, Clone, Copy)]
+struct Leave {
+    /// It waits for any handle until then.
+    timeout: Duration,
+    /// It also waits for the permits that end by then.
+    permits_until: Duration,
 }
 
 impl Leases {
@@ -51,7 +63,7 @@ impl Leases {
             cancelled: BTreeMap::new(),
             revoked: BTreeMap::new(),
             barred: false,
-            leave_by: None,
+            leave: None,
             inherited: Vec::new(),
         }
     }
@@ -86,7 +98,7 @@ impl Leases {
         if wanted(core, &lease).is_none() && core.quorum().leases().count() >= LEASES_MAX {
             self.drop_cancelled(core);
         }
-        let refusal = if self.leave_by.is_some() {
+        let refusal = if self.leave.is_some() {
             AcquireError::Command(CommandError::Left)
         } else if self.waiting.contains_key(&lease) || self.cells.contains_key(&lease) {
             AcquireError::Busy
@@ -145,11 +157,11 @@ impl Leases {
 
     /// While `barred`, ends all leases and requests none. Pending requests keep waiting.
     pub(super) fn bar(&mut self, core: &mut Core, barred: bool) {
-        if self.barred == barred || self.leave_by.is_some() {
+        if self.barred == barred || self.leave.is_some() {
             return;
         }
         if barred {
-            self.revoke_all(EndCause::WrongClock);
+            self.revoke_all(core, EndCause::WrongClock);
         } else {
             self.barred = false;
             self.repeat_requests(core);
@@ -157,12 +169,25 @@ impl Leases {
     }
 
     /// Ends all leases. A reconciliation lets the core leave once none of them is in use.
-    pub(super) fn begin_leave(&mut self, core: &Core) {
-        self.revoke_all(EndCause::NodeStopped);
-        self.leave_by.get_or_insert(self.status.now().boot + core.config().leave_timeout);
+    pub(super) fn begin_leave(&mut self, core: &mut Core) {
+        self.revoke_all(core, EndCause::NodeStopped);
+        let now = self.status.now().boot;
+        self.leave.get_or_insert(Leave {
+            timeout: now + core.config().leave_timeout,
+            permits_until: now + PERMIT_WAIT_MAX,
+        });
     }
 
-    fn revoke_all(&mut self, cause: EndCause) {
+    /// During a leave: when it abandons the leases that are still in use.
+    fn leave_by(&self) -> Option<Duration> {
+        let Leave { timeout, permits_until } = self.leave?;
+        let ends = self.revoked.values().map(|cell| cell.in_use_until());
+        Some(ends.filter(|end| *end <= permits_until).fold(timeout, Duration::max))
+    }
+
+    fn revoke_all(&mut self, core: &mut Core, cause: EndCause) {
+        // A lease that its watchdog has ended already is released without a wait.
+        self.remove_ended(core);
         self.barred = true;
         self.cancelled.clear();
         for (lease, cell) in std::mem::take(&mut self.cells) {
@@ -175,7 +200,7 @@ impl Leases {
     pub(super) fn reconcile(&mut self, core: &mut Core) {
         self.note_cancelled(core);
         self.forget_due(core);
-        if let Some(by) = self.leave_by
+        if let Some(by) = self.leave_by()
             && (self.revoked.is_empty() || self.status.now().boot >= by)
         {
             self.leave(core);
@@ -252,7 +277,7 @@ impl Leases {
 
     /// When to reconcile at the latest, on the `boot` clock.
     pub(super) fn due(&self) -> Option<Duration> {
-        let leave_by = self.leave_by.unwrap_or(Duration::MAX);
+        let leave_by = self.leave_by().unwrap_or(Duration::MAX);
         let in_use = self.revoked.values().map(|cell| cell.in_use_until().min(leave_by));
         in_use.chain(self.cancelled.values().copied()).chain(self.next_watchdog_deadline()).min()
     }

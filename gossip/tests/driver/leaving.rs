@@ -79,13 +79,89 @@ async fn a_leave_frees_the_lease_as_soon_as_its_owner_has_finished() -> Outcome 
     Ok(())
 }
 
+/// Three voters and two other members, whose permits last for almost `length`.
+async fn with_lease_length(network: &Network, length: Duration) -> Vec<Node> {
+    let nodes = with_three_voters(network, 5).await;
+    nodes[1].change_lease_length(length).await.expect("is decided");
+    sleep(SECOND).await;
+    nodes
+}
+
 #[tokio::test(start_paused = true)]
-async fn a_lease_whose_permit_outlasts_the_leave_timeout_expires() -> Outcome {
+async fn a_leave_waits_for_a_permit_that_ends_within_ten_seconds() -> Outcome {
+    for (holder, length) in [(0, 5), (4, 5), (4, 10)] {
+        let network = Network::new(1);
+        let nodes = with_lease_length(&network, length * SECOND).await;
+        let lease = nodes[holder].acquire("leader").await?;
+        let standby = standby(&nodes[3]).await;
+        let permit_end = permit_end(&lease);
+        nodes[holder].leave().await?;
+        let granted = standby.await?;
+        assert!(permit_end <= granted && granted < permit_end + 5 * SOON);
+        if holder == 4 {
+            assert_matches!(nodes[0].verdict(nodes[4].id()).await?, Verdict::Left { .. });
+        }
+    }
+    Ok(())
+}
+
+#[tokio::test(start_paused = true)]
+async fn a_later_watchdog_does_not_shorten_the_wait_of_a_leave() -> Outcome {
+    for is_set_first in [false, true] {
+        let network = Network::new(1);
+        let nodes = with_lease_length(&network, 5 * SECOND).await;
+        let lease = nodes[4].acquire("leader").await?;
+        let standby = standby(&nodes[3]).await;
+        let permit_end = permit_end(&lease);
+        if is_set_first {
+            lease.end_unless_checked(SECOND);
+        }
+        let leave = leave(&nodes[4]);
+        lease.expired().await;
+        if !is_set_first {
+            lease.end_unless_checked(Duration::ZERO);
+        }
+        let granted = standby.await?;
+        assert!(permit_end <= granted && granted < permit_end + 5 * SOON);
+        leave.await?;
+    }
+    Ok(())
+}
+
+#[tokio::test(start_paused = true)]
+async fn a_leave_does_not_wait_for_a_lease_that_its_watchdog_has_ended() -> Outcome {
+    let network = Network::new(1);
+    let nodes = with_lease_length(&network, 5 * SECOND).await;
+    let lease = nodes[4].acquire("leader").await?;
+    let standby = standby(&nodes[3]).await;
+    permit_end(&lease);
+    lease.end_unless_checked(Duration::ZERO);
+    timeout(5 * SOON, nodes[4].leave()).await??;
+    timeout(SOON, standby).await??;
+    Ok(())
+}
+
+#[tokio::test(start_paused = true)]
+async fn a_leave_waits_for_a_short_permit_beside_a_long_one() -> Outcome {
+    let network = Network::new(1);
+    let nodes = with_lease_length(&network, 11 * SECOND).await;
+    let (short, long) = (nodes[4].acquire("leader").await?, nodes[4].acquire("other").await?);
+    let standby = standby(&nodes[3]).await;
+    short.end_unless_checked(5 * SECOND);
+    let (short_end, long_end) = (permit_end(&short), permit_end(&long));
+    timeout(5 * SECOND + 5 * SOON, nodes[4].leave()).await??;
+    let granted = standby.await?;
+    assert!(short_end <= granted && granted < short_end + 5 * SOON);
+    let _other = nodes[3].acquire("other").await?;
+    assert!(long_end <= Instant::now());
+    Ok(())
+}
+
+#[tokio::test(start_paused = true)]
+async fn a_lease_with_a_longer_permit_is_left_to_expire_after_the_leave_timeout() -> Outcome {
     for holder in [0, 4] {
         let network = Network::new(1);
-        let nodes = with_three_voters(&network, 5).await;
-        nodes[1].change_lease_length(10 * SECOND).await?;
-        sleep(SECOND).await;
+        let nodes = with_lease_length(&network, 11 * SECOND).await;
         let lease = nodes[holder].acquire("leader").await?;
         let standby = standby(&nodes[3]).await;
         let permit_end = permit_end(&lease);

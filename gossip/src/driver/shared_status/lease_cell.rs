@@ -109,11 +109,11 @@ impl LeaseCell {
     }
 
     /// Until when the owner may be working under a permit, on the `boot` clock. That no longer
-    /// grows once the handle is invalid.
+    /// grows once the handle is invalid. A watchdog limits only the permits that are issued after
+    /// it has been set.
     pub(in crate::driver) fn in_use_until(&self) -> Duration {
         let _published = self.status.lock();
-        let usage = self.usage();
-        usage.permitted_until.min(usage.watchdog.map_or(Duration::MAX, Watchdog::deadline))
+        self.usage().permitted_until
     }
 
     fn invalidate_locked(&self, _lock: &MutexGuard<'_, Published>, cause: EndCause) {

@@ -42,7 +42,7 @@ impl Task {
                 // Each iteration reconciles the handles.
                 Command::Reconcile => {}
                 Command::AwaitSent(released, done) => self.send_waits.add(released, done),
-                Command::Leave => self.leases.begin_leave(&self.core),
+                Command::Leave => self.leases.begin_leave(&mut self.core),
                 Command::ReadyFor(ttl, answer) => {
                     _ = answer.send(self.readiness.renew(&mut self.core, self.clocks.now(), ttl));
                 }
