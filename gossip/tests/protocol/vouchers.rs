@@ -51,13 +51,17 @@ fn at(boot: Duration) -> Now {
 }
 
 fn node(now: Duration, identity: Identity, view: View) -> Node {
+    Node::new(at(now), setup(identity, view))
+}
+
+fn setup(identity: Identity, view: View) -> Setup {
     let addr = SocketAddr::from(([10, 0, 0, identity.storage.0[0]], 7000));
     let durable = Durable {
         lease_length_max: Some(view.lease_length),
         view: Some(view.into()),
         ..Durable::default()
     };
-    let setup = Setup {
+    Setup {
         config: config(),
         identity,
         addr,
@@ -65,8 +69,7 @@ fn node(now: Duration, identity: Identity, view: View) -> Node {
         metadata: Metadata::default(),
         durable,
         rng_seed: 1,
-    };
-    Node::new(at(now), setup)
+    }
 }
 
 fn heartbeat(bytes: &[u8]) -> Option<Heartbeat> {
@@ -384,4 +387,35 @@ fn a_node_that_has_yet_to_see_the_low_water_mark_that_has_passed_it_is_not_vouch
     };
     assert!(ever_in_quorum(None));
     assert!(!ever_in_quorum(Some(1)));
+}
+
+/// A voter that stored a lease length of a minute before it was lowered.
+fn setup_after_a_longer_length() -> Setup {
+    let mut setup = setup(identity("voter", 1, 1, 1), view());
+    setup.durable.lease_length_max = Some(LeaseLength::clamped(60_000 * MS));
+    setup
+}
+
+/// The stored `lease_length_max` of a node that has run alone for this long.
+fn longest_length_after(node: Node, length: Duration) -> Option<Duration> {
+    let link = Link { carried: Carried::Everything, late: Vec::new(), lost_heartbeat: None };
+    let mut cluster = Cluster::new(link, [node]);
+    cluster.run(length);
+    cluster[VOTER].quorum().stored().lease_length_max.map(LeaseLength::get)
+}
+
+#[test]
+fn a_quiet_voter_lowers_its_longest_length_once_the_long_vouchers_are_covered() {
+    let voter = || Node::new(at(Duration::ZERO), setup_after_a_longer_length());
+    assert_eq!(longest_length_after(voter(), 59_900 * MS), Some(60_000 * MS));
+    assert_eq!(longest_length_after(voter(), 60_300 * MS), Some(LEASE_LENGTH));
+}
+
+#[test]
+fn the_longest_length_never_falls_with_a_store() {
+    // With a store, only the previous incarnation can pass on a state.
+    let previous = Node::new(at(Duration::ZERO), setup_after_a_longer_length());
+    let next = setup(identity("voter", 1, 2, 1), view());
+    let voter = Node::with_store(at(Duration::ZERO), next, Some(&previous));
+    assert_eq!(longest_length_after(voter, 120_000 * MS), Some(60_000 * MS));
 }

@@ -112,10 +112,12 @@ async fn a_length_that_was_undone_does_not_delay_the_failovers_after_later_resta
         assert_eq!(length_in_force(&voters[0]).await, length);
     }
     sleep(30 * SECOND).await;
+    // All stop at once, so each must have lowered its length while the cluster was quiet.
+    for name in NAMES {
+        network.host(name).restart();
+    }
     for (voter, name) in voters.iter_mut().zip(NAMES) {
-        voter.shutdown().await;
         *voter = start(name).await?;
-        sleep(2 * SECOND).await;
     }
     let holder = network.host("holder").builder().start().await?;
     let _lease = holder.acquire("leader").await?;

@@ -70,7 +70,12 @@ impl Vouching {
     /// Whether the amnesty is over, and an amnesty of `length` that began now would cover all
     /// vouchers on both clocks.
     pub(crate) fn is_covered_by(&self, length: Duration, now: Moment) -> bool {
-        self.amnesty.passed_on_both(now) && self.last().passed_on_both(now.plus(length))
+        // Equal ends suffice, because both expire by the same test. They are the normal case: the
+        // voter has just vouched for itself.
+        let (last, next_amnesty) = (self.last(), now.plus(length));
+        self.amnesty.passed_on_both(now)
+            && last.boot <= next_amnesty.boot
+            && last.raw <= next_amnesty.raw
     }
 
     /// Forgets the vouchers of one process, which has ended. Those of other processes of its name
