@@ -306,8 +306,7 @@ mod tests {
     }
 
     #[tokio::test(start_paused = true)]
-    async fn a_drain_lasts_a_second_with_the_wait_for_holders_unless_the_member_is_alone() -> Outcome
-    {
+    async fn a_drain_lasts_at_least_a_second_unless_the_member_is_alone() -> Outcome {
         let network = Network::new(1);
         let mut nodes = Vec::new();
         for host in network.hosts(2) {

@@ -66,8 +66,8 @@ async fn report_three_voters(node: Node) {
     fs::write("three-voters", "").unwrap();
 }
 
-/// One bad job crashes the leader, and then the next one, before the first has its vote back. Two of
-/// the three voters have then ended, which only their exit files can prove.
+/// One bad job crashes the leader, and then the next one, before the first has its vote back. Two
+/// of the three voters have then ended, which only their exit files can prove.
 #[test]
 fn two_crashes_of_the_leader_in_a_row_do_not_cost_the_grace_period() -> Outcome {
     if let Ok(addrs) = env::var(REPLICA) {
