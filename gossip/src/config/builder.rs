@@ -89,7 +89,8 @@ impl ConfigBuilder {
     /// same [`interval`](Self::interval). [`Event::FoundersDiffer`](crate::Event::FoundersDiffer)
     /// reports lists that do not match.
     ///
-    /// To replace voters later, use [`change_voters`](crate::Node::change_voters).
+    /// To add or replace voters later, use [`change_voters`](crate::Node::change_voters). A longer
+    /// list adds none, and logs `gossip.voters_ignored` if the cluster has fewer than three.
     ///
     /// **After the bootstrap, take the list out of the configuration**, unless the initial voters
     /// cannot lose their data directories together. If all of them do, and they hear no node of the

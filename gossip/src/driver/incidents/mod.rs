@@ -16,15 +16,12 @@ use tracing::Level;
 
 use self::decisions::Decisions;
 use self::lines::{Kind, Lines, Subject};
-use self::problems::{log_problem, name_of_problem};
+use self::problems::{Circumstances, log_problem, name_of_problem};
 use crate::core::Node as Core;
 use crate::core::types::opinion::{Opinion, SuspicionReason};
 use crate::core::types::quorum_status::{LeaseState, QuorumStatus};
 use crate::core::types::view::{Epoch, LeaseName};
 use crate::{Event, NodeId, Verdict, log};
-
-/// How many members are listed beside missing initial voters.
-const PRESENT_MAX: usize = 20;
 
 #[derive(Debug, Default)]
 pub(super) struct IncidentLog {
@@ -94,11 +91,8 @@ impl IncidentLog {
             _ => &core.identity().id,
         };
         if self.lines.admit(Level::WARN, Kind::Problems(name), member, now) {
-            let members = core.members().take(PRESENT_MAX);
-            let mut present = Vec::from_iter(members.map(|it| it.record.identity.id.clone()));
-            present.sort_unstable();
-            let event = event.clone();
-            log::defer(move || log_problem(&event, &present));
+            let (event, circumstances) = (event.clone(), Circumstances::of(core));
+            log::defer(move || log_problem(&event, &circumstances));
         }
     }
 

@@ -2,8 +2,44 @@
 
 use tracing::{error, warn};
 
+use crate::core::Node as Core;
+use crate::core::events::voter_health::VoterCondition;
 use crate::output::{advice, routine_event};
 use crate::{Event, NodeId};
+
+/// How many members are listed beside missing initial voters.
+const PRESENT_MAX: usize = 20;
+
+const RESTARTED_ADVICE: &str = "these voters have restarted, and their votes ended with their \
+     processes. To avoid this wait, set exit_dir to a directory that survives a restart";
+
+/// What a warning says about the cluster, beyond its event.
+pub(super) struct Circumstances {
+    /// A few members, which may be missing initial voters under other names.
+    present: Vec<NodeId>,
+    /// The voters that this node does not hear.
+    lost: Vec<NodeId>,
+    /// Whether new processes have joined under all their names, which rules out the network.
+    have_restarted: bool,
+}
+
+impl Circumstances {
+    pub(super) fn of(core: &Core) -> Self {
+        let members = || core.members().map(|it| it.record.identity.clone());
+        let mut present = Vec::from_iter(members().take(PRESENT_MAX).map(|it| it.id));
+        present.sort_unstable();
+        let voters = core.voter_health().into_iter().flat_map(|health| health.voters);
+        let lost = voters.filter(|(_, condition)| *condition != VoterCondition::Healthy);
+        let lost = Vec::from_iter(lost.map(|(name, _)| name));
+        let has_restarted = |name: &NodeId| {
+            let process = members().find(|it| it.id == *name);
+            let view = core.quorum().view();
+            process.zip(view).is_some_and(|(it, view)| !view.voter_config.vouches(&it.storage))
+        };
+        let have_restarted = !lost.is_empty() && lost.iter().all(has_restarted);
+        Self { present, lost, have_restarted }
+    }
+}
 
 /// Whether the event needs an operator. If so, this is a name for its kind, by which the lines are
 /// counted.
@@ -45,9 +81,9 @@ pub(super) fn name_of_problem(event: &Event) -> Option<&'static str> {
     })
 }
 
-/// Logs the event if it [is a problem](name_of_problem). `present` are a few members, which may be
-/// missing initial voters under other names.
-pub(super) fn log_problem(event: &Event, present: &[NodeId]) {
+/// Logs the event if it [is a problem](name_of_problem).
+pub(super) fn log_problem(event: &Event, circumstances: &Circumstances) {
+    let Circumstances { present, lost, have_restarted } = circumstances;
     let advice = advice(event);
     match event {
         Event::FoundersDiffer { by, theirs, ours, their_lease, our_lease } => {
@@ -69,7 +105,9 @@ pub(super) fn log_problem(event: &Event, present: &[NodeId]) {
         Event::FetchAbandoned { epoch } => warn!(%epoch, advice = %event, "gossip.fetch_abandoned"),
         Event::StoreFailed { error } => warn!(%error, "gossip.store_failed"),
         Event::TakeoverPending { by, wait, record_lost } => {
-            warn!(?by, ?wait, record_lost, advice, "gossip.takeover_pending");
+            let is_restart = *have_restarted && wait.is_some() && !record_lost;
+            let advice = if is_restart { Some(RESTARTED_ADVICE) } else { advice };
+            warn!(?by, ?lost, ?wait, record_lost, advice, "gossip.takeover_pending");
         }
         Event::TakeoverCancelled { by } => warn!(?by, advice, "gossip.takeover_cancelled"),
         Event::VoteNotHandedOver { has_store: false } => {

@@ -280,8 +280,8 @@ pub(crate) fn advice(event: &Event) -> Option<&'static str> {
             "make sure that the voters' processes have ended, and force a takeover"
         }
         Event::TakeoverPending { record_lost: false, .. } => {
-            "if the voters are running, a firewall or a NetworkPolicy blocks UDP between them and \
-             that node"
+            "if voters have crashed, exit_dir avoids this wait when they restart. If they are \
+             still running, check that UDP passes between them and that node"
         }
         Event::VoteNotHandedOver { has_store: false } => {
             "keep its data directory until it runs again or the voters have changed, and stop no \

@@ -3,8 +3,9 @@
 use std::sync::Mutex;
 
 use gossip::Node;
+use gossip::store::{INITIAL_RECORD, Store as _};
 use gossip::testing::{Network, Outcome};
-use tokio::time::sleep;
+use tokio::time::{sleep, timeout};
 use tracing::Level;
 
 use super::{SECOND, output_of_own_process};
@@ -241,4 +242,80 @@ async fn a_member_that_keeps_stalling_does_not_flood_its_log() -> Outcome {
     }
     tracing::info!("STAGE end");
     Ok(())
+}
+
+#[tokio::test(start_paused = true)]
+async fn a_longer_list_of_voters_is_logged_until_the_cluster_has_three() -> Outcome {
+    if let Some(log) = output_of_own_process() {
+        let (before, after) = log.split_once("STAGE grown").expect("the stage");
+        let warnings = Vec::from_iter(before.lines().filter(|it| it.contains("voters_ignored")));
+        assert_eq!(warnings.len(), 3, "{log}");
+        let lists = [r#"configured=["n1", "n2", "n3"]"#, r#"in_force=["n1"]"#];
+        assert_says(&warnings, &["WARN", lists[0], lists[1], "change_voters"]);
+        assert!(!after.contains("voters_ignored"), "{after}");
+        return Ok(());
+    }
+    log_to_stderr();
+    let network = Network::new(1);
+    network.set_time_limit(300 * SECOND);
+    let hosts = network.hosts(3);
+    let one = hosts[0].attach(Node::builder("test", "n1")).voters(["n1"]).data_dir("data");
+    let one = one.start().await?;
+    sleep(20 * SECOND).await;
+    one.leave().await?;
+    let mut nodes = Vec::new();
+    for host in &hosts {
+        nodes.push(host.builder().voters(["n1", "n2", "n3"]).data_dir("data").start().await?);
+    }
+    sleep(60 * SECOND).await;
+    nodes[1].change_voters(["n1", "n2", "n3"]).await?;
+    tracing::info!("STAGE grown");
+    let late = network.host("n4").builder().voters(["n1", "n2", "n3", "n4", "n5"]);
+    let _late = late.data_dir("data").start().await?;
+    sleep(20 * SECOND).await;
+    hosts[0].crash();
+    timeout(5 * SECOND, nodes[1].acquire("leader")).await??.release().await;
+    Ok(())
+}
+
+/// The first warning of a takeover after two of three voters with a store have crashed.
+async fn takeover_warning(restarts: bool) -> Result<Option<String>, Box<dyn std::error::Error>> {
+    if let Some(log) = output_of_own_process() {
+        let (_, log) = log.split_once("STAGE crashes").expect("the stage");
+        assert!(!log.contains("firewall"), "{log}");
+        let warning = log.lines().find(|it| it.contains("takeover_pending")).expect("a warning");
+        assert_says(&[warning], &[r#"lost=["n1", "n2"]"#, "exit_dir"]);
+        return Ok(Some(warning.to_owned()));
+    }
+    log_to_stderr();
+    let network = Network::new(3);
+    network.store().swap(None, INITIAL_RECORD.as_bytes()).await?;
+    let start = async |name| network.host(name).builder().store(network.store()).start().await;
+    let mut nodes = vec![start("n1").await?, start("n2").await?, start("n3").await?];
+    sleep(20 * SECOND).await;
+    tracing::info!("STAGE crashes");
+    for name in ["n1", "n2"] {
+        network.host(name).crash();
+        sleep(SECOND / 10).await;
+        if restarts {
+            network.host(name).restart();
+            nodes.push(start(name).await?);
+        }
+    }
+    sleep(20 * SECOND).await;
+    Ok(None)
+}
+
+#[tokio::test(start_paused = true)]
+async fn a_takeover_names_the_voters_that_have_restarted_and_does_not_blame_the_network() {
+    if let Some(warning) = takeover_warning(true).await.expect("runs") {
+        assert!(warning.contains("have restarted") && !warning.contains("UDP"), "{warning}");
+    }
+}
+
+#[tokio::test(start_paused = true)]
+async fn a_takeover_names_the_silent_voters_and_both_possible_causes() {
+    if let Some(warning) = takeover_warning(false).await.expect("runs") {
+        assert!(warning.contains("have crashed") && warning.contains("UDP"), "{warning}");
+    }
 }
