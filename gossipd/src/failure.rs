@@ -5,6 +5,9 @@ use std::io;
 use std::path::PathBuf;
 use std::process::ExitCode;
 
+use gossip::NodeId;
+use gossip::lease::LeaseName;
+
 use crate::answer::Problem;
 
 /// Why a command did not do what it was asked to do.
@@ -49,6 +52,12 @@ pub(crate) enum Failure {
     /// The agent has joined its cluster, and knows no such node.
     #[error("the cluster knows no node called {0:?}: check the name with `gossipd members`")]
     UnknownNode(String),
+    /// A lease is neither free nor in use.
+    #[error(
+        "the process on {node} that held lease \"{lease}\" has ended, and the voters have not \
+         freed the lease yet: ask again, and run `gossipd doctor` if this lasts"
+    )]
+    HolderEnded { lease: LeaseName, node: NodeId },
     /// The given time has run out.
     #[error("{0}")]
     Late(String),
@@ -103,7 +112,8 @@ impl Failure {
             | Self::NoAccess { .. }
             | Self::Disconnected { .. }
             | Self::NoAnswer { .. }
-            | Self::AgentStopped => 69,
+            | Self::AgentStopped
+            | Self::HolderEnded { .. } => 69,
             Self::UnknownNode(_) => 68,
             Self::Late(_) => 75,
         })

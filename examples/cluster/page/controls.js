@@ -1,6 +1,6 @@
 // Buttons that inject faults. `page.js` loads this file if the overview has `controls`.
 import * as chart from './chart.js'
-import { el, isHeld } from './page.js'
+import { el } from './page.js'
 
 document.head.append(el('link', { rel: 'stylesheet', href: 'controls.css' }))
 
@@ -31,7 +31,7 @@ function silence(node, text, label, { processes, silent }) {
 /** What can be done to a member. */
 export function member({ node }, { controls, view }) {
   const [process, lease] = [controls.processes[node], controls.lease]
-  const holds = view?.leases.some(({ name, owner }) => name === lease && owner === node) ?? false
+  const holds = view?.leases.some(({ name, owner, ended }) => name === lease && owner === node && !ended) ?? false
   const [down, paused, wrong] = [process === 'down', process === 'paused', controls.wrong_clocks.includes(node)]
   return [
     button({ do: 'kill', node }, 'kill', `kill ${node}`, { off: down }), ' ',
@@ -58,12 +58,13 @@ function slider(id, label, value, max, step, unit) {
 
 /** Who holds the lease, who waits for it, and what the storage does with their writes. */
 function fencing(names, overview) {
-  const { controls: { processes, lease, writes }, view, node } = overview
+  const { controls: { processes, lease, writes }, view } = overview
   const last = view?.leases.find(({ name }) => name === lease)
-  const grant = last && isHeld(last, overview) && processes[last.owner] !== 'down' && processes[node] === 'running' ? last : null
+  const grant = last && view.is_current && !last.ended ? last : null
   const holder = grant ? [el('b', {}, grant.owner), ` holds the lease, with token ${grant.token}.`]
-    : last ? `The last known holder is ${last.owner}, with token ${last.token}. Its lease may have expired.` : 'No node holds the lease.'
-  const waiting = names.filter(name => processes[name] === 'running' && name !== last?.owner)
+    : last ? `The last known holder is ${last.owner}, with token ${last.token}. ${last.ended ? 'That process has ended, and the lease is not free yet' : 'Its lease may have expired'}.`
+      : 'No node holds the lease.'
+  const waiting = names.filter(name => processes[name] === 'running' && (name !== last?.owner || last.ended))
   const paused = names.find(name => processes[name] === 'paused' && writes.some(({ node }) => node === name))
   const action = paused
     ? button({ do: 'resume', node: paused }, `resume ${paused}`)

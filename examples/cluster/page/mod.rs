@@ -2,6 +2,7 @@
 //! charts of one link's detector.
 
 mod chart;
+mod holders;
 mod order;
 mod server;
 #[cfg(all(test, unix))]
@@ -76,6 +77,10 @@ fn run(nodes: &mut Nodes, server: &Server) -> anyhow::Result<()> {
             let report = match what {
                 Printed::Line(line) if let Some(readings) = levels::parse(&line) => {
                     watched.set_levels(by, readings.levels);
+                    None
+                }
+                Printed::Line(line) if let Some(tokens) = holders::parse_ended(&line) => {
+                    watched.set_ended_holders(by, tokens);
                     None
                 }
                 Printed::Line(line) if let Some(request) = Request::parse(&line) => {

@@ -319,3 +319,23 @@ fn a_node_that_does_not_start_is_an_error() {
     let error = super::run(&mut nodes, &Server::open(0).unwrap()).unwrap_err().to_string();
     assert!(error.contains("did not start") && error.contains("threshold"), "{error}");
 }
+
+#[test]
+fn a_restarted_holder_is_shown_as_ended() {
+    let Some(browser) = Browser::start() else { return };
+    browser.open(&show(3));
+    browser.wait_until(&format!(
+        "{HEADLINE}.startsWith('All 3 members are healthy') && document.querySelector('#holder b')"
+    ));
+    let holder = text(&browser, "#holder b");
+    // Without a majority, the voters cannot free the lease.
+    for other in ["n1", "n2", "n3"].into_iter().filter(|name| *name != holder) {
+        click(&browser, &format!("kill {other}"));
+        let kill = format!("document.querySelector('[aria-label=\"kill {other}\"]')");
+        browser.wait_until(&format!("{kill}.ariaDisabled === 'true'"));
+    }
+    click(&browser, &format!("restart {holder}"));
+    browser.wait_until("document.getElementById('holder').textContent.includes('has ended')");
+    assert!(text(&browser, "#leases").contains(&format!("{holder} (ended)")));
+    assert_eq!(browser.complaints(), [""; 0]);
+}

@@ -1,12 +1,13 @@
 //! What the page shows: the cluster as one of the nodes sees it, and the faults that the user can
 //! inject.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 use std::time::Duration;
 
 use fleet::State;
 use gossip::NodeId;
 use gossip::error::StopReason;
+use gossip::lease::Epoch;
 use gossip::member::HeldOpinion;
 use gossip::report::{Opinion, QuorumStatus, Report, Suspicion};
 use gossip_page::{Collector, Overview};
@@ -146,6 +147,10 @@ impl Watched {
         self.nodes[by].levels = levels;
     }
 
+    pub(crate) fn set_ended_holders(&mut self, by: usize, tokens: BTreeSet<Epoch>) {
+        self.nodes[by].story.set_ended_holders(tokens);
+    }
+
     /// A process has ended.
     pub(crate) fn ended(&mut self, by: usize, at: Duration) {
         let told = &mut self.nodes[by];
@@ -188,7 +193,7 @@ impl Watched {
             nodes.command(index, "standing");
         }
         if nodes.state(self.seen_by) == State::Running {
-            for question in ["votes", "view", "counters", "clocks", "members"] {
+            for question in ["votes", "view", "holders", "counters", "clocks", "members"] {
                 nodes.command(self.seen_by, question);
             }
         }
@@ -228,7 +233,11 @@ impl Watched {
             writes: self.storage.series().iter().cloned().collect(),
             message: self.message.clone(),
         };
-        let picture = self.nodes[seen_by].story.picture(now);
+        let mut picture = self.nodes[seen_by].story.picture(now);
+        if let Some(view) = &mut picture.view {
+            // A paused node cannot report that it has lost its quorum.
+            view.is_current &= nodes.state(seen_by) == State::Running;
+        }
         Ok(serde_json::to_string(&Shown { picture, controls })?)
     }
 

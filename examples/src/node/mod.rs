@@ -311,6 +311,16 @@ impl Session {
                 )?;
                 self.printer.print(Report::view(&view));
             }
+            Command::Holders => {
+                let mut holders = Vec::new();
+                if let Some(view) = self.node.view().await? {
+                    for (lease, ..) in view.leases() {
+                        let holder = self.node.holder(lease.as_str()).await?;
+                        holders.extend(holder.map(|holder| (lease.clone(), holder)));
+                    }
+                }
+                self.printer.print_holders(holders);
+            }
             Command::Votes => match self.node.voter_health().await? {
                 Some(votes) => self.printer.print(Report::votes(&votes)),
                 None => self.printer.print(Report::error("there are no voters yet")),

@@ -1,5 +1,5 @@
 //! The node's output: JSON Lines, as `gossip::report` defines them, the events `pool`, `workers`
-//! and `write` and the answers `levels` and `detector`.
+//! and `write` and the answers `levels`, `holders` and `detector`.
 
 use std::collections::BTreeMap;
 use std::future::Future;
@@ -7,6 +7,7 @@ use std::io::{self, Write};
 use std::time::{Duration, Instant};
 
 use gossip::NodeId;
+use gossip::lease::{Holder, LeaseName};
 use gossip::member::DetectorReading;
 use gossip::report::{Line, Opinion, Report};
 use serde_json::json;
@@ -26,6 +27,7 @@ enum Output {
     Write { at: Duration, write: leader::Write },
     Names { at: Duration, event: &'static str, members: Vec<String> },
     Levels { at: Duration, levels: BTreeMap<NodeId, f64>, timeouts: BTreeMap<NodeId, f64> },
+    Holders { at: Duration, holders: Vec<(LeaseName, Holder)> },
     Detector { at: Duration, target: NodeId, level: Option<f64>, reading: Option<DetectorReading> },
 }
 
@@ -68,6 +70,10 @@ impl Printer {
         timeouts: BTreeMap<NodeId, f64>,
     ) {
         self.send(|at| Output::Levels { at, levels, timeouts });
+    }
+
+    pub(crate) fn print_holders(&mut self, holders: Vec<(LeaseName, Holder)>) {
+        self.send(|at| Output::Holders { at, holders });
     }
 
     pub(crate) fn print_detector(
@@ -117,6 +123,10 @@ fn reading_as_json(reading: &DetectorReading) -> serde_json::Value {
     })
 }
 
+fn holder_as_json((lease, holder): &(LeaseName, Holder)) -> serde_json::Value {
+    json!({ "lease": lease, "node": holder.id(), "token": holder.token, "ended": holder.has_ended })
+}
+
 fn write_lines(mut lines: mpsc::Receiver<Output>, out: impl Write) -> io::Result<()> {
     let mut out = io::BufWriter::new(out);
     while let Some(line) = lines.blocking_recv() {
@@ -143,6 +153,11 @@ fn write_lines(mut lines: mpsc::Receiver<Output>, out: impl Write) -> io::Result
                         out,
                         r#"{{"t":{t:.6},"event":"levels","levels":{levels},"timeouts":{timeouts}}}"#
                     )?;
+                }
+                Output::Holders { at, holders } => {
+                    let (t, holders) = (at.as_secs_f64(), holders.iter().map(holder_as_json));
+                    let holders = serde_json::Value::from_iter(holders);
+                    write!(out, r#"{{"t":{t:.6},"event":"holders","holders":{holders}}}"#)?;
                 }
                 Output::Detector { at, target, level, reading } => {
                     let (t, node) = (at.as_secs_f64(), json!(target));

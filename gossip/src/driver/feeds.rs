@@ -180,9 +180,11 @@ impl Feeds {
                 // A new incarnation of this node may have the view before it has the members.
                 if let (Some(holder), Some(known)) = (&mut holder, &*known)
                     && holder.peer.is_none()
+                    && !holder.has_ended
                     && holder.identity == known.identity
                 {
                     holder.peer.clone_from(&known.peer);
+                    holder.has_ended = known.has_ended;
                 }
                 let changed = *known != holder;
                 *known = holder;

@@ -123,7 +123,8 @@ impl Node {
         Ok(self.ask(move |core, now| core.why_waiting(now, &lease)).await?)
     }
 
-    /// Who holds a lease. `None` if it is free, or if this node has no [`view`](Self::view).
+    /// Who holds a lease. `None` if it is free, or if this node has no [`view`](Self::view). A
+    /// holder that [has ended](Holder::has_ended) is returned until the voters free its lease.
     ///
     /// # Errors
     ///
@@ -398,7 +399,8 @@ impl HolderWatch {
     }
 
     /// Returns the holder: at once the first time, and afterwards when the holder, its token, its
-    /// address or its metadata has changed. A slow reader misses only the states in between.
+    /// address, its metadata or [`has_ended`](Holder::has_ended) has changed. A slow reader misses
+    /// only the states in between.
     ///
     /// # Cancel safety
     ///

@@ -4,6 +4,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::time::Duration;
 
 use gossip::error::Stopped;
+use gossip::lease::Epoch;
 use gossip::member::HeldOpinion;
 use gossip::report::{
     Counters, Member, MemberClock, QuorumStatus, Report, Storage, Suspicion, View, Voter,
@@ -52,6 +53,8 @@ pub struct Collector {
     pub(crate) suspicions: Vec<Suspicion>,
     pub(crate) levels: BTreeMap<NodeId, f64>,
     pub(crate) view: Option<View>,
+    /// The tokens of the grants whose holders have ended.
+    pub(crate) ended_holders: BTreeSet<Epoch>,
     pub(crate) votes: Option<VoterHealth>,
     pub(crate) founders_missing: Vec<NodeId>,
     pub(crate) standing: Option<QuorumStatus>,
@@ -91,6 +94,7 @@ impl Collector {
             suspicions: Vec::new(),
             levels: BTreeMap::new(),
             view: None,
+            ended_holders: BTreeSet::new(),
             votes: None,
             founders_missing: Vec::new(),
             standing: None,
@@ -162,6 +166,12 @@ impl Collector {
     /// Replaces the node's suspicion levels. [`poll`](Self::poll) includes this.
     pub fn set_levels(&mut self, levels: BTreeMap<NodeId, f64>) {
         self.levels = levels;
+    }
+
+    /// Replaces the tokens of the grants whose holders
+    /// [have ended](gossip::lease::Holder::has_ended). [`poll`](Self::poll) includes this.
+    pub fn set_ended_holders(&mut self, tokens: BTreeSet<Epoch>) {
+        self.ended_holders = tokens;
     }
 
     pub(crate) fn voters(&self) -> &[NodeId] {
@@ -248,6 +258,15 @@ impl Collector {
                 && let Some(level) = node.suspicion_level(&dead.node).await?
             {
                 self.levels.insert(dead.node.clone(), level.value);
+            }
+        }
+        self.ended_holders.clear();
+        for (lease, ..) in view.iter().flat_map(|view| view.leases()) {
+            // The name is valid, so an error means that the node has stopped, as the next call says.
+            if let Ok(Some(holder)) = node.holder(lease.as_str()).await
+                && holder.has_ended
+            {
+                self.ended_holders.insert(holder.token);
             }
         }
         self.store = node.store_status().await?;

@@ -29,8 +29,8 @@ mod timeline;
 pub use collector::Collector;
 pub use describe::{clock_offset, short_incarnation};
 pub use overview::{
-    ClockRow, DataSize, Matrix, MemberRow, News, Overview, Own, Sentence, Severity, State, Summary,
-    Views,
+    ClockRow, DataSize, LeaseRow, Matrix, MemberRow, News, Overview, Own, Sentence, Severity,
+    State, Summary, Views,
 };
 pub use phrase::Phrase;
 pub use shorten::keep_newest;

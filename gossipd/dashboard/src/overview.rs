@@ -140,7 +140,20 @@ pub struct Views {
     /// A description of their health, with what to do.
     pub advice: String,
     /// The leases, sorted by name.
-    pub leases: Vec<Grant>,
+    pub leases: Vec<LeaseRow>,
+    /// Whether the reporting node runs and is in quorum. Otherwise the leases may have passed on.
+    pub is_current: bool,
+}
+
+/// A lease with its holder.
+#[derive(Debug, Clone, PartialEq, Serialize)]
+#[non_exhaustive]
+pub struct LeaseRow {
+    /// The grant in the view.
+    #[serde(flatten)]
+    pub grant: Grant,
+    /// The holder's [`has_ended`](gossip::lease::Holder::has_ended).
+    pub ended: bool,
 }
 
 /// An entry of the event log.

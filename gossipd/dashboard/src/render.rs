@@ -3,13 +3,15 @@
 use std::collections::BTreeMap;
 use std::time::Duration;
 
-use gossip::report::{Member, Opinion, Status, Suspicion, Verdict, VoterCondition};
+use gossip::report::{
+    Grant, Member, Opinion, QuorumStatus, Status, Suspicion, Verdict, VoterCondition,
+};
 use gossip::{Incarnation, NodeId};
 
 use crate::collector::Collector;
 use crate::natural_order::by_name;
 use crate::overview::{
-    ClockRow, MATRIX_MAX, Matrix, MemberRow, Overview, Own, State, Summary, Views,
+    ClockRow, LeaseRow, MATRIX_MAX, Matrix, MemberRow, Overview, Own, State, Summary, Views,
 };
 use crate::timeline::{WINDOW, seconds};
 
@@ -38,7 +40,8 @@ impl Collector {
                 epoch: view.epoch,
                 voters: self.votes.as_ref().map_or_else(Vec::new, |votes| votes.voters.clone()),
                 advice: self.votes.as_ref().map_or_else(String::new, |votes| votes.message.clone()),
-                leases: view.leases.clone(),
+                leases: view.leases.iter().map(|grant| self.lease_row(grant)).collect(),
+                is_current: !self.stopped && self.standing == Some(QuorumStatus::InQuorum),
             }),
             news: self.news.read(now),
             own: Own {
@@ -49,6 +52,10 @@ impl Collector {
             },
             clocks: self.clock_rows(),
         }
+    }
+
+    fn lease_row(&self, grant: &Grant) -> LeaseRow {
+        LeaseRow { grant: grant.clone(), ended: self.ended_holders.contains(&grant.token) }
     }
 
     /// The rows of all members and of recently ended nodes, the latter with the time of their end.

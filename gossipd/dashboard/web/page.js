@@ -179,17 +179,11 @@ function news({ news }) {
     : el('p', { class: 'note' }, 'No events in the last ten minutes.'))
 }
 
-/** Whether a grant in the view is still in force. Without a quorum, the view outlasts the lease. */
-export function isHeld({ owner }, { own, members, others }) {
-  const state = members.find(({ node }) => node === owner)?.state ?? (others > 0 && 'alive')
-  return own.standing === 'in_quorum' && ['alive', 'pausing'].includes(state)
-}
-
 function leasesAndVoters(overview) {
   const { view, node } = overview
   const table = rows => el('table', {}, el('tbody', {}, rows))
-  fill('leases', view?.leases.length ? table(view.leases.map(({ name, owner, token }) => el('tr', {}, el('th', { scope: 'row' }, name),
-    el('td', {}, !isHeld({ owner }, overview) && 'last known: ', owner, owner === node && ' (here)'), el('td', { class: 'number' }, `token ${token}`))))
+  fill('leases', view?.leases.length ? table(view.leases.map(({ name, owner, token, ended }) => el('tr', {}, el('th', { scope: 'row' }, name),
+    el('td', {}, !view.is_current && 'last known: ', owner, ended ? ' (ended)' : owner === node && ' (here)'), el('td', { class: 'number' }, `token ${token}`))))
     : el('p', { class: 'note' }, overview.own.standing === 'isolated' ? 'No lease is known.' : 'No lease is held.'))
   const unhealthy = view?.voters.some(({ condition }) => condition !== 'well')
   fill('voters', view ? [

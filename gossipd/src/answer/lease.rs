@@ -39,6 +39,9 @@ pub(crate) struct Lease {
     pub(crate) good_for: Option<f64>,
     /// Whether its holder here was asked to finish, and give it back.
     pub(crate) recalled: bool,
+    /// Whether the owner's incarnation is known to have ended.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub(crate) ended: bool,
 }
 
 /// One line of the stream that the agent sends to the holder of a lease.

@@ -67,6 +67,9 @@ pub(crate) struct Holder {
     /// Null, like the metadata, if the agent does not know this incarnation of the holder.
     pub(crate) addr: Option<SocketAddr>,
     pub(crate) metadata: Option<BTreeMap<String, String>>,
+    /// Whether this incarnation is known to have ended, although its lease is not free yet.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub(crate) ended: bool,
 }
 
 impl From<gossip::lease::Holder> for Holder {
@@ -79,6 +82,7 @@ impl From<gossip::lease::Holder> for Holder {
             genesis: holder.cluster_id.to_string(),
             addr,
             metadata,
+            ended: holder.has_ended,
         }
     }
 }

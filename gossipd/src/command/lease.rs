@@ -137,7 +137,8 @@ impl Lease {
 fn table(Leases { leases, .. }: &Leases) -> Table {
     let mut table = Table::new(&["lease", "holder", "token"]);
     for lease in leases {
-        table.row([&lease.lease as &dyn std::fmt::Display, &lease.owner, &lease.token]);
+        let holder = format!("{}{}", lease.owner, if lease.ended { " (ended)" } else { "" });
+        table.row([&lease.lease as &dyn std::fmt::Display, &holder, &lease.token]);
     }
     table
 }

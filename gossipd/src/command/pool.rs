@@ -110,20 +110,26 @@ pub(crate) struct Holder {
 impl Holder {
     pub(crate) async fn run(&self, shell: &Shell) -> Result<(), Failure> {
         let path = format!("/v1/holders/{}?watch={}", in_path(self.name.as_str()), self.watch);
-        let name = |lease: LeaseHolder| {
-            // A name contains no blank, so this cannot be mistaken for one.
-            let none = if lease.unknown { "(holder unknown)" } else { "" };
-            lease.holder.map_or_else(|| none.to_owned(), |holder| plain(holder.node.as_str()))
+        // A name contains no blank, so these texts cannot be mistaken for one.
+        let name = |lease: LeaseHolder| match lease.holder {
+            Some(holder) if holder.ended => "(holder ended)".to_owned(),
+            Some(holder) => plain(holder.node.as_str()),
+            None if lease.unknown => "(holder unknown)".to_owned(),
+            None => String::new(),
         };
         if self.watch {
             return follow(shell, &path, name).await;
         }
         let answer = shell.agent().await?.get(&path).await?;
-        if answer.parse::<LeaseHolder>()?.holder.is_none() {
-            shell.done(&answer)?;
-            return Err(Failure::Failed(format!("lease \"{}\" has no holder", self.name)));
-        }
-        shell.print(&answer, name)
+        let failure = match answer.parse::<LeaseHolder>()?.holder {
+            Some(holder) if holder.ended => {
+                Failure::HolderEnded { lease: self.name.clone(), node: holder.node }
+            }
+            Some(_) => return shell.print(&answer, name),
+            None => Failure::Failed(format!("lease \"{}\" has no holder", self.name)),
+        };
+        shell.done(&answer)?;
+        Err(failure)
     }
 }
 

@@ -73,9 +73,16 @@ async fn describe_unless_ended(
     name: &LeaseName,
 ) -> Result<Option<Lease>, Problem> {
     let Some(lease) = describe(agent, view, name) else { return Ok(None) };
-    let is_doubtful = lease.owner == *agent.node().id() && !lease.held_here;
-    let has_ended = is_doubtful && agent.node().holder(name.as_str()).await?.is_none();
-    Ok((!has_ended).then_some(lease))
+    if lease.held_here {
+        return Ok(Some(lease));
+    }
+    Ok(match agent.node().holder(name.as_str()).await? {
+        None if lease.owner == *agent.node().id() => None,
+        holder => {
+            let ended = holder.is_some_and(|it| it.token == lease.token && it.has_ended);
+            Some(Lease { ended, ..lease })
+        }
+    })
 }
 
 fn describe(agent: &Agent, view: &View, name: &LeaseName) -> Option<Lease> {
@@ -93,6 +100,7 @@ fn describe(agent: &Agent, view: &View, name: &LeaseName) -> Option<Lease> {
         held_here: good_for.is_some(),
         good_for,
         recalled,
+        ended: false,
     })
 }
 

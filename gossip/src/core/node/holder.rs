@@ -8,7 +8,7 @@ use crate::core::events::voter_health::{OTHER_HISTORY_ADVICE, OTHER_HISTORY_CAUS
 use crate::core::pool::Peer;
 use crate::core::types::time::{Moment, Now};
 use crate::core::types::view::{ClusterId, Epoch, LeaseName};
-use crate::{Identity, NodeId};
+use crate::{Identity, NodeId, Status};
 
 /// The holder of a lease, according to the newest view that the local node has.
 ///
@@ -27,6 +27,10 @@ pub struct Holder {
     /// The holder's address and metadata. `None` if the local node does not know this incarnation
     /// of it.
     pub peer: Option<Peer>,
+    /// Whether this incarnation is known to have ended: the node has restarted or left, its host
+    /// has reported its exit, or two members find its port closed. Send it no requests. The lease
+    /// is not free until the voters have decided that.
+    pub has_ended: bool,
 }
 
 impl Holder {
@@ -36,10 +40,11 @@ impl Holder {
     }
 }
 
-/// The name and the token: `n1 with token 7`.
+/// The name and the token: `n1 with token 7`, or `an ended incarnation of n1 with token 7`.
 impl fmt::Display for Holder {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        write!(f, "{} with token {}", self.id(), self.token)
+        let ended = if self.has_ended { "an ended incarnation of " } else { "" };
+        write!(f, "{ended}{} with token {}", self.id(), self.token)
     }
 }
 
@@ -141,7 +146,20 @@ impl Core {
             token: grant.token,
             cluster_id: view.cluster_id,
             peer,
+            has_ended: self.has_ended(&grant.owner),
         })
+    }
+
+    /// Whether this node knows that an incarnation no longer runs, even if the view does not say so
+    /// yet.
+    fn has_ended(&self, holder: &Identity) -> bool {
+        let key = holder.id.key();
+        let Some(record) = self.membership.members.record(key) else { return false };
+        if record.identity == *holder {
+            return record.status == Status::Left || self.ended_members().contains(&key);
+        }
+        // Another name may have the same hash.
+        record.identity.id == holder.id && record.identity.incarnation > holder.incarnation
     }
 
     /// Why a request of this node for a lease has to wait at `now`. `None` if this node holds the

@@ -141,3 +141,34 @@ async fn a_node_that_starts_with_full_metadata_can_be_drained() -> Outcome {
     assert_eq!(published().await.iter().filter(|(key, _)| key.starts_with('k')).count(), 13);
     Ok(())
 }
+
+#[tokio::test(start_paused = true)]
+async fn a_restarted_holder_is_marked_as_ended_until_its_lease_is_free() -> Outcome {
+    let network = Network::new(1);
+    let nodes = network.start_cluster(3).await?;
+    let token = {
+        let lease = nodes[0].acquire("job").await?;
+        sleep(SECOND).await;
+        // Without a majority, the voters cannot free the lease.
+        network.host("n3").crash();
+        network.host("n1").crash();
+        lease.token()
+    };
+    let mut holders = nodes[1].watch_holder("job").await?;
+    assert!(holders.next().await?.is_some_and(|holder| !holder.has_ended), "it is only silent");
+
+    let host = network.host("n1");
+    host.restart();
+    let restarted = host.builder().data_dir("data").start().await?;
+    let holder = timeout(5 * SECOND, holders.next()).await??.ok_or("the lease is not free yet")?;
+    assert_eq!((holder.token, holder.has_ended, &holder.peer), (token, true, &None));
+    assert_eq!(holder.to_string(), format!("an ended incarnation of n1 with token {token}"));
+    for node in [&nodes[1], &restarted] {
+        assert_eq!(node.holder("job").await?.as_ref(), Some(&holder));
+    }
+
+    let _lease = timeout(60 * SECOND, restarted.acquire("job")).await??;
+    sleep(SECOND).await;
+    assert!(holders.current().is_some_and(|holder| holder.token > token && !holder.has_ended));
+    Ok(())
+}

@@ -10,6 +10,7 @@ mod handover;
 mod http;
 mod leaders;
 mod process_tree;
+mod restarted;
 mod rounds;
 mod systemd;
 mod terminal;

@@ -1,0 +1,57 @@
+//! A holder that has restarted before the voters could free its lease.
+
+use std::io::Write as _;
+
+use browser::Browser;
+
+use crate::agents::{Agent, eventually, lines_of};
+use crate::process::Process;
+
+/// Returns `n1`, which held `db` before its restart, and `n2`. The only voter has crashed, so the
+/// lease stays in the view, and the long lease length keeps `n2` in quorum.
+fn restart_the_holder<T>(before: impl FnOnce(&Agent) -> T) -> (Agent, Agent, T) {
+    let mut voter = Agent::start("voter", None, &["--voters", "voter", "--lease-length", "5m"]);
+    let mut n1 = Agent::start("n1", Some(&voter), &[]);
+    let n2 = Agent::start("n2", Some(&voter), &["--http", "127.0.0.1:0"]);
+    let mut connection = n1.connect();
+    let request = b"POST /v1/leases/db HTTP/1.1\r\nHost: localhost\r\n\r\n";
+    connection.write_all(request).expect("it reads");
+    n2.ask(&["wait", "quorum", "--timeout", "60s"]);
+    eventually("the grant", || n2.run(&["holder", "db"]).status.success());
+    let prepared = before(&n2);
+    voter.kill();
+    n1.restart("n1", &["--seeds", &n2.addr()]);
+    (n1, n2, prepared)
+}
+
+#[test]
+fn the_commands_say_that_it_has_ended() {
+    let (n1, n2, (_watch, mut lines)) = restart_the_holder(|n2| {
+        let mut watch = Process::start(&mut n2.command(&["holder", "db", "--watch"]));
+        let mut lines = lines_of(&mut watch.0);
+        assert_eq!(lines.next().as_deref(), Some("n1"));
+        assert_eq!(n2.json(&["holder", "db"])["holder"].get("ended"), None);
+        (watch, lines)
+    });
+    assert_eq!(lines.next().as_deref(), Some("(holder ended)"));
+    eventually("the new incarnation", || n2.get("/v1/holders/db")["holder"]["addr"].is_null());
+    let holder = &n2.get("/v1/holders/db")["holder"];
+    assert!(holder["node"] == "n1" && holder["ended"] == true, "{holder}");
+    for agent in [&n1, &n2] {
+        let output = agent.run(&["holder", "db"]);
+        assert_eq!((output.status.code(), &*output.stdout), (Some(69), &b""[..]), "{output:?}");
+    }
+    assert!(String::from_utf8_lossy(&n2.run(&["holder", "db"]).stderr).contains("has ended"));
+    assert!(n2.ask(&["lease", "list"]).contains("n1 (ended)"));
+}
+
+#[test]
+fn the_page_says_that_it_has_ended() {
+    let Some(browser) = Browser::start() else { return };
+    let leases = "document.getElementById('leases').innerText";
+    let _agents = restart_the_holder(|n2| {
+        browser.open(&format!("http://{}/", n2.http_addr()));
+        browser.wait_until(&format!("{leases}.includes('n1') && !{leases}.includes('ended')"));
+    });
+    browser.wait_until(&format!("{leases}.includes('n1 (ended)')"));
+}
