@@ -57,6 +57,8 @@ pub struct Collector {
     pub(crate) ended_holders: BTreeSet<Epoch>,
     pub(crate) votes: Option<VoterHealth>,
     pub(crate) founders_missing: Vec<NodeId>,
+    /// Whether the latest report of the bootstrap says that the initial voters disagree.
+    pub(crate) founders_differ: bool,
     pub(crate) standing: Option<QuorumStatus>,
     pub(crate) storage: Option<Storage>,
     /// The status of the external store, if the node has one.
@@ -97,6 +99,7 @@ impl Collector {
             ended_holders: BTreeSet::new(),
             votes: None,
             founders_missing: Vec::new(),
+            founders_differ: false,
             standing: None,
             storage: None,
             store: None,
@@ -187,7 +190,11 @@ impl Collector {
             }
             Report::Joined { node, .. } => _ = self.wrong_clocks.remove(node),
             Report::Stopped { .. } => self.stopped = true,
-            Report::FoundersMissing { names, .. } => self.founders_missing.clone_from(names),
+            Report::FoundersMissing { names, .. } => {
+                self.founders_missing.clone_from(names);
+                self.founders_differ = false;
+            }
+            Report::FoundersDiffer { .. } => self.founders_differ = true,
             Report::StorageFailed { .. } => self.storage = Some(Storage::Failed),
             Report::ClockOff { node, .. } => _ = self.wrong_clocks.insert(node.clone()),
             Report::ClockGood { node, .. } => _ = self.wrong_clocks.remove(node),

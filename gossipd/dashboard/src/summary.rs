@@ -165,6 +165,11 @@ fn store_problems(writer: &mut Writer, collector: &Collector) {
 fn voter_problems(writer: &mut Writer, collector: &Collector) {
     let Some(votes) = &collector.votes else {
         match &collector.founders_missing[..] {
+            _ if collector.founders_differ && collector.view.is_none() => {
+                let text =
+                    "nothing can be decided, since the initial voters have different settings";
+                writer.push(Severity::Uneasy, Phrase::default().say(text));
+            }
             [] if collector.view.is_none() => {
                 writer.push(
                     Severity::Well,

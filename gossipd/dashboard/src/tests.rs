@@ -243,3 +243,15 @@ fn a_voter_that_died_before_the_page_was_opened_keeps_its_address_time_and_reaso
     assert_eq!((row.addr, row.ended), ("10.0.0.3:7001".parse().ok(), Some(6.0)));
     assert_eq!(row.reason, Some(gossip::report::SuspicionReason::Refused));
 }
+
+#[test]
+fn a_voter_that_has_started_with_other_settings_is_no_longer_awaited() {
+    let collector = collector(&[
+        &members(1.0, &[("n1", "undecided", 0)]),
+        r#"{"t":10.0,"event":"founders_missing","names":["n2"],"message":""}"#,
+        r#"{"t":12.0,"event":"founders_differ","by":"a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1","theirs":["n1","n2"],
+            "ours":["n1","n2"],"their_lease":1.0,"our_lease":5.0,"message":""}"#,
+    ]);
+    let headline = headline(&collector.picture(Duration::from_secs(13)));
+    assert!(headline.contains("different settings") && !headline.contains("n2"), "{headline}");
+}

@@ -5,7 +5,7 @@ use std::time::{Duration, Instant};
 
 use serde_json::Value;
 
-use crate::agents::{Agent, gossipd};
+use crate::agents::{Agent, eventually, gossipd};
 
 /// What the doctor has found, as `state: message` for each check.
 pub(crate) struct Findings(Vec<Value>);
@@ -113,8 +113,6 @@ fn send_errors_reach_the_counters_the_metrics_and_the_doctor() {
 fn voters_without_file_descriptors_are_named_and_recover() {
     use rustix::process::{Resource, Rlimit, getrlimit, prlimit};
 
-    use crate::agents::eventually;
-
     if !skip::kernel::has_subreapers() {
         return;
     }
@@ -174,4 +172,16 @@ async fn a_lease_length_without_effect_is_pointed_out() {
     assert_eq!(length["value"], "3s");
     let notes = Findings::of(&agent).about("settings");
     assert!(notes.iter().any(|it| it.contains("--lease-length 2s has no effect")), "{notes:?}");
+}
+
+#[test]
+fn a_voter_that_starts_late_with_another_lease_length_is_no_longer_called_missing() {
+    let n1 = Agent::start("n1", None, &["--voters", "n1,n2", "--lease-length", "5s"]);
+    let found = || Findings::of(&n1).about("voters").join("\n");
+    eventually("n2 is missed", || found().contains("n2 missing"));
+    let _n2 = Agent::start("n2", Some(&n1), &["--voters", "n1,n2", "--lease-length", "1s"]);
+    eventually("the lease lengths", || {
+        let found = found();
+        found.contains("lease length (5s here, and 1s on another)") && !found.contains("missing")
+    });
 }

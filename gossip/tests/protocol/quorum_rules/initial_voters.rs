@@ -1,5 +1,6 @@
 //! Initial voters with conflicting configurations, and how to recover (I1).
 
+use std::assert_matches;
 use std::time::Duration;
 
 use gossip::core::Minor;
@@ -8,7 +9,7 @@ use gossip::core::quorum::{Durable, LeaseLength, Output, Quorum, Recipient, Sett
 use gossip::core::register::Paxos;
 use gossip::lease::Epoch;
 use gossip::member::StorageId;
-use gossip::{Event, Identity};
+use gossip::{Event, Identity, NodeId};
 
 use crate::quorum_rules::bench::{Bench, settings};
 use crate::quorum_rules::names::{MS, disk, id, incarnation_of, lease};
@@ -17,11 +18,15 @@ use crate::quorum_rules::observations::Sees;
 /// Three initial voters that hear each other, with working disks.
 struct Three {
     initial_voters: Vec<Quorum>,
+    /// Only the first so many can send.
+    running: usize,
     sees: Sees,
     now: Duration,
     /// What each has last written.
     disks: [Durable; 3],
     differ: Vec<(StorageId, Event)>,
+    /// The names of each report of missing voters.
+    missing: Vec<Vec<NodeId>>,
 }
 
 impl Three {
@@ -51,7 +56,15 @@ impl Three {
         let written = disks.clone().map(|(_, found)| found);
         let initial_voters = heard.iter().zip(told.into_iter().zip(disks)).map(start).collect();
         let sees = Sees { heard, ..Sees::default() };
-        Self { initial_voters, sees, now: 1000 * MS, disks: written, differ: Vec::new() }
+        Self {
+            initial_voters,
+            running: 3,
+            sees,
+            now: 1000 * MS,
+            disks: written,
+            differ: Vec::new(),
+            missing: Vec::new(),
+        }
     }
 
     /// Lets ten seconds pass. Every message arrives; those of the first voter arrive before the
@@ -69,7 +82,7 @@ impl Three {
     /// Lets all initial voters write and send. Returns whether any had something to send.
     fn deliver(&mut self) -> bool {
         let (now, mut said) = (Now::from(self.now), false);
-        for from in 0..3 {
+        for from in 0..self.running {
             let own = self.sees.heard[from].storage;
             while let Some(durable) = self.initial_voters[from].poll_write().cloned() {
                 self.disks[from] = durable;
@@ -91,6 +104,7 @@ impl Three {
                     Output::Event(event @ Event::FoundersDiffer { .. }) => {
                         self.differ.push((own, event));
                     }
+                    Output::Event(Event::FoundersMissing { names }) => self.missing.push(names),
                     _ => {}
                 }
             }
@@ -233,6 +247,42 @@ fn initial_voters_with_different_lease_lengths_never_bootstrap() {
         three.differ
     );
     assert!(three.differ.len() <= 8, "once or twice for each pair that differs, and not for ever");
+}
+
+/// A voter that rejects the list is running, so advice to start it would mislead.
+#[test]
+fn an_initial_voter_that_rejects_the_list_is_not_missing() {
+    let other_length = (ALL, 2000 * MS);
+    let other_names = (&["b", "c"][..], 1000 * MS);
+    let no_list = (&[][..], 1000 * MS);
+    for third in [other_length, other_names, no_list] {
+        let mut three = Three::new([(ALL, 1000 * MS), (ALL, 1000 * MS), third], blank());
+        for _ in 0..4 {
+            three.run();
+        }
+        assert!(!three.differ(1, 3).is_empty(), "{third:?}");
+        assert!(three.missing.is_empty(), "{third:?}: {:?}", three.missing);
+    }
+}
+
+/// An operator who has corrected one difference learns of the next, and of a voter that has stopped.
+#[test]
+fn the_reports_follow_an_initial_voter_that_restarts_with_other_settings() {
+    let with_third = |third| Three::new([(ALL, 1000 * MS), (ALL, 1000 * MS), third], blank());
+    let mut three = with_third((&["b", "c"], 2000 * MS));
+    three.run();
+    three.initial_voters[2] = with_third((ALL, 2000 * MS)).initial_voters.remove(2);
+    three.run();
+    assert_matches!(
+        three.differ(1, 3).last(),
+        Some(Event::FoundersDiffer { theirs, ours, their_lease: Some(_), .. }) if theirs == ours
+    );
+
+    three.running = 2;
+    for _ in 0..4 {
+        three.run();
+    }
+    assert_eq!(three.missing, [[id("c")], [id("c")]]);
 }
 
 /// I1: a disk is bound to the list that it has agreed to. Correcting the configuration of all

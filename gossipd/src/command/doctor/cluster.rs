@@ -11,7 +11,9 @@ use crate::time;
 const RECENT: f64 = 600.0;
 
 pub(super) fn check(state: &AgentState) -> Vec<Finding> {
-    let mut findings = vec![quorum_status(state), voters(state), clock(state), keys(state)];
+    let mut findings = vec![quorum_status(state), voters(state)];
+    findings.extend(disagreement(state));
+    findings.extend([clock(state), keys(state)]);
     findings.extend(storage(state));
     findings.extend(readiness(state));
     findings.extend(connectivity(state));
@@ -146,15 +148,27 @@ fn present(state: &AgentState) -> String {
 /// Why there are no voters yet.
 fn initial_voters(state: &AgentState) -> Finding {
     const CHECK: &str = "voters";
+    let is_running = |name: &gossip::NodeId| {
+        *name == state.own.node || state.heard.iter().any(|(node, _)| node == name)
+    };
     let told = state.events.iter().rev().find_map(|event| match &event.line.report {
         Report::FoundersMissing { names, .. } if names.is_empty() => None,
-        Report::FoundersMissing { names, message, .. } => {
-            let names: Vec<_> = names.iter().map(gossip::NodeId::as_str).collect();
-            Some(format!("{} missing, and {} present: {message}", names.join(", "), present(state)))
+        // A voter may have started since, and a member that is not one of them names them all.
+        Report::FoundersMissing { names, .. } if names.iter().all(is_running) => Some(format!(
+            "none yet, although this member hears {}: each initial voter needs --data, the same \
+             --voters and the same --lease-length. Run `gossipd doctor` on each",
+            Vec::from_iter(names.iter().map(gossip::NodeId::as_str)).join(", ")
+        )),
+        Report::FoundersMissing { names, .. } => {
+            let absent = names.iter().filter(|name| !is_running(name));
+            let absent = Vec::from_iter(absent.map(gossip::NodeId::as_str)).join(", ");
+            Some(format!(
+                "{absent} missing, and {} present: start the missing ones, each with --data and \
+                 the same --voters. If they are running, list them by their exact names (--name)",
+                present(state)
+            ))
         }
-        Report::FoundersDiffer { message, .. } | Report::HistoryAwaited { message, .. } => {
-            Some(message.clone())
-        }
+        Report::HistoryAwaited { message, .. } => Some(message.clone()),
         _ => None,
     });
     match (told, state.setting("voters")) {
@@ -163,7 +177,7 @@ fn initial_voters(state: &AgentState) -> Finding {
             CHECK,
             format!(
                 "none yet: {voters} must all run at once, under exactly these names and with the \
-                 same --voters. Present: {}",
+                 same --voters and --lease-length. Present: {}",
                 present(state)
             ),
         ),
@@ -175,6 +189,20 @@ fn initial_voters(state: &AgentState) -> Finding {
              or give all members a --store",
         ),
     }
+}
+
+/// The latest disagreement about the bootstrap. It is reported only once, so a later report of
+/// missing voters must not hide it.
+fn disagreement(state: &AgentState) -> Option<Finding> {
+    if state.votes.is_some() {
+        return None;
+    }
+    state.events.iter().rev().find_map(|event| match &event.line.report {
+        Report::FoundersDiffer { message, .. } => {
+            Some(Finding::wrong("voters", format!("{message} ({})", time::ago(event.time))))
+        }
+        _ => None,
+    })
 }
 
 /// `--voters` is a risk once the bootstrap is over.

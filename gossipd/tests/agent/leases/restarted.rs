@@ -7,10 +7,10 @@ use browser::Browser;
 use crate::agents::{Agent, eventually, lines_of};
 use crate::process::Process;
 
-/// Returns `n1`, which held `db` before its restart, and `n2`. The only voter has crashed, so the
-/// lease stays in the view, and the long lease length keeps `n2` in quorum.
-fn restart_the_holder<T>(before: impl FnOnce(&Agent) -> T) -> (Agent, Agent, T) {
-    let mut voter = Agent::start("voter", None, &["--voters", "voter", "--lease-length", "5m"]);
+/// Returns `n1`, which held `db` before its restart, `n2` and the voter. The lease is so long that
+/// it stays in the view.
+fn restart_the_holder<T>(before: impl FnOnce(&Agent) -> T) -> ([Agent; 3], T) {
+    let voter = Agent::start("voter", None, &["--voters", "voter", "--lease-length", "5m"]);
     let mut n1 = Agent::start("n1", Some(&voter), &[]);
     let n2 = Agent::start("n2", Some(&voter), &["--http", "127.0.0.1:0"]);
     let mut connection = n1.connect();
@@ -19,14 +19,13 @@ fn restart_the_holder<T>(before: impl FnOnce(&Agent) -> T) -> (Agent, Agent, T) 
     n2.ask(&["wait", "quorum", "--timeout", "60s"]);
     eventually("the grant", || n2.run(&["holder", "db"]).status.success());
     let prepared = before(&n2);
-    voter.kill();
     n1.restart("n1", &["--seeds", &n2.addr()]);
-    (n1, n2, prepared)
+    ([n1, n2, voter], prepared)
 }
 
 #[test]
 fn the_commands_say_that_it_has_ended() {
-    let (n1, n2, (_watch, mut lines)) = restart_the_holder(|n2| {
+    let ([n1, n2, _voter], (_watch, mut lines)) = restart_the_holder(|n2| {
         let mut watch = Process::start(&mut n2.command(&["holder", "db", "--watch"]));
         let mut lines = lines_of(&mut watch.0);
         assert_eq!(lines.next().as_deref(), Some("n1"));

@@ -1,6 +1,6 @@
 //! The events that tell the user why a bootstrap does not finish.
 
-use std::collections::BTreeMap;
+use std::collections::BTreeSet;
 use std::time::Duration;
 
 use crate::core::consensus::quorum::context::Context;
@@ -12,9 +12,9 @@ use crate::core::types::view::{InitialVoters, LeaseLength, Names};
 /// The time between two checks: long enough for nodes that are started together, by hand or by a
 /// supervisor. A longer time would leave the operator without an explanation.
 const CHECK_INTERVAL: Duration = Duration::from_secs(10);
-/// Conflicts with at most this many storage ids are reported, so that the reports end. It is above
-/// the number of voters.
-const CONFLICTS_MAX: usize = 16;
+/// At most this many conflicts are reported, so that the reports end. It is above two for each
+/// voter.
+const CONFLICTS_MAX: usize = 32;
 
 #[derive(Debug, Clone, Default)]
 pub(super) struct Diagnostics {
@@ -26,14 +26,28 @@ pub(super) struct Diagnostics {
     reported: Option<Vec<NodeId>>,
     /// At how many consecutive checks the node was waiting for the view of an existing cluster.
     view_awaited: u8,
-    /// The storage ids whose different lists were reported, and whether the report included the
-    /// lease length.
-    conflicts: BTreeMap<StorageId, bool>,
+    /// The different lists that were reported.
+    conflicts: Vec<Conflict>,
+    /// The storage ids that have shown a different list since the last check.
+    disagreeing: BTreeSet<StorageId>,
+}
+
+/// What is known of another node's list.
+#[derive(Debug, Clone)]
+struct Conflict {
+    by: StorageId,
+    names: Vec<NodeId>,
+    lease_length: Option<LeaseLength>,
 }
 
 impl Diagnostics {
     pub(super) fn is_due(&self, cx: &Context) -> bool {
         cx.now.boot >= self.next_check
+    }
+
+    /// Whether a node has recently shown a different list. It then runs, and is not missing.
+    pub(super) fn disagrees(&self, storage: &StorageId) -> bool {
+        self.disagreeing.contains(storage)
     }
 
     /// Reports what has been missing at two consecutive checks, and again when the names change.
@@ -44,6 +58,7 @@ impl Diagnostics {
         awaits_view: bool,
     ) {
         self.next_check = cx.now.boot + CHECK_INTERVAL;
+        self.disagreeing.clear();
         self.view_awaited = if awaits_view { self.view_awaited.saturating_add(1) } else { 0 };
         // This is reported once, at the second check in a row.
         if self.view_awaited == 2 {
@@ -86,14 +101,18 @@ impl Diagnostics {
         let (mut ours, our_lease) = expected(cx);
         theirs.sort_unstable();
         ours.sort_unstable();
+        if self.disagreeing.len() < CONFLICTS_MAX {
+            self.disagreeing.insert(by);
+        }
         // A report of names alone explains nothing if the names agree, so another follows once the
-        // whole list is known.
-        let due = match self.conflicts.get(&by) {
-            None => self.conflicts.len() < CONFLICTS_MAX,
-            Some(whole) => !whole && their_lease.is_some() && theirs == ours,
-        };
-        if due {
-            self.conflicts.insert(by, their_lease.is_some());
+        // lease length is known. So does one when the other node has changed its list.
+        let is_told = self.conflicts.iter().any(|told| {
+            told.by == by
+                && told.names == theirs
+                && (theirs != ours || their_lease.is_none() || their_lease == told.lease_length)
+        });
+        if !is_told && self.conflicts.len() < CONFLICTS_MAX {
+            self.conflicts.push(Conflict { by, names: theirs.clone(), lease_length: their_lease });
             cx.emit(Event::FoundersDiffer {
                 by,
                 theirs,

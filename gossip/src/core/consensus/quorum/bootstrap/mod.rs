@@ -286,7 +286,8 @@ impl Bootstrap {
     }
 
     /// The initial voters that the bootstrap waits for. `None` if there is a cluster, if something
-    /// else prevents one, or if this node does not need one.
+    /// else prevents one, or if this node does not need one. A voter that has another list is
+    /// reported as that instead.
     fn missing(
         &self,
         cx: &Context,
@@ -301,13 +302,19 @@ impl Bootstrap {
         let mut names = Vec::new();
         if let Some(list) = own_list(cx) {
             for (id, name) in list.voters.iter() {
-                if !self.agreed.contains(id) && *id != own.storage {
+                if !self.agreed.contains(id)
+                    && *id != own.storage
+                    && !self.diagnostics.disagrees(id)
+                {
                     names.push(name.clone());
                 }
             }
         } else if let Some((list, matched)) = &self.offer {
-            let unmatched = list.voters.iter().filter(|(id, _)| !matched.contains(id));
-            names.extend(unmatched.map(|(_, name)| name.clone()));
+            for (id, name) in list.voters.iter() {
+                if !matched.contains(id) && !self.diagnostics.disagrees(id) {
+                    names.push(name.clone());
+                }
+            }
         } else if configured.contains(&own.id) {
             for name in configured {
                 // A node without storage cannot vote, so it is as good as missing.
