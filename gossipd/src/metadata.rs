@@ -8,7 +8,8 @@
 //!
 //! Without a data directory, only a drain and the readiness are stored, beside the socket.
 //!
-//! A handover passes on all changes, also those, and needs no data directory.
+//! A handover passes on all changes, also those, and needs no data directory. Another member may
+//! use the socket next, so both files beside it say whose changes they hold.
 
 use std::collections::BTreeMap;
 use std::fs::{self, File};
@@ -21,6 +22,7 @@ use axum::http::StatusCode;
 use gossip::error::NodeError;
 use gossip::log;
 use gossip::{Metadata, Node};
+use gossip_options::NodeOptions;
 use serde::{Deserialize, Serialize};
 use tokio::sync::{Mutex, oneshot};
 
@@ -40,9 +42,29 @@ struct Change {
     option: Option<String>,
 }
 
+/// The member that has made a change.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+struct Owner {
+    cluster: String,
+    name: String,
+}
+
+impl Owner {
+    /// Whether changes with this owner apply to this member. Those of 0.12.0 have none.
+    fn accepts(&self, owner: Option<&Self>) -> bool {
+        owner.is_none_or(|owner| owner == self)
+    }
+}
+
+/// Whether an entry is stored even without a data directory.
+pub(crate) fn is_status(key: &str) -> bool {
+    [Metadata::DRAINING, Metadata::READY].contains(&key)
+}
+
 /// What an agent passes to the next one at a handover.
-#[derive(Debug, Clone, Default, Serialize, Deserialize)]
+#[derive(Debug, Clone, Serialize, Deserialize)]
 pub(crate) struct Inherited {
+    owner: Option<Owner>,
     changes: Changes,
     /// When a readiness with a time limit ends.
     ready_until: Option<SystemTime>,
@@ -62,13 +84,16 @@ impl OwnMetadata {
     /// the directory is not locked yet.
     pub(crate) fn load(
         options: Metadata,
-        data_dir: Option<&Path>,
+        node: &NodeOptions,
         socket: &Path,
         inherited: Option<Inherited>,
     ) -> Result<Self, Failure> {
-        let file = ChangesFile::read(data_dir, socket)?;
-        let Inherited { changes, ready_until } = inherited
-            .unwrap_or_else(|| Inherited { changes: file.stored.clone(), ready_until: None });
+        let owner = Owner { cluster: node.cluster.clone(), name: node.name.clone() };
+        let file = ChangesFile::read(node.data.as_deref(), socket, &owner)?;
+        let (changes, ready_until) = match inherited {
+            Some(it) if owner.accepts(it.owner.as_ref()) => (it.changes, it.ready_until),
+            _ => (file.changes(), None),
+        };
         let mut stored = Vec::from_iter(changes);
         // Removals come first, in case the options have grown and not everything fits.
         stored.sort_by_key(|(_, change)| change.value.is_some());
@@ -117,7 +142,7 @@ impl OwnMetadata {
         Ok(Self {
             initial: initial.collect(),
             options,
-            current: Mutex::new(Inherited { changes, ready_until }),
+            current: Mutex::new(Inherited { owner: Some(owner), changes, ready_until }),
             file: Arc::new(Mutex::new(file)),
         })
     }
@@ -168,7 +193,7 @@ impl OwnMetadata {
 
     /// Notes the value that an entry is to have after a restart.
     fn note(&self, current: &mut Inherited, key: &str, value: Option<&str>) {
-        let Inherited { changes, ready_until } = current;
+        let Inherited { changes, ready_until, .. } = current;
         if key == Metadata::READY {
             *ready_until = None;
         }
@@ -186,12 +211,7 @@ impl OwnMetadata {
     /// Writes the changes, if the file differs.
     pub(crate) async fn store(&self) -> Result<(), Problem> {
         let mut file = self.file.clone().lock_owned().await;
-        let mut changes = self.current.lock().await.changes.clone();
-        changes.retain(|key, change| match key.as_str() {
-            Metadata::READY => change.value.as_deref() == Some("false"),
-            Metadata::DRAINING => true,
-            _ => file.keeps_all,
-        });
+        let changes = file.entries_for(self.current.lock().await.changes.clone());
         if changes == file.stored {
             return Ok(());
         }
@@ -238,14 +258,25 @@ async fn apply(node: &Node, key: &str, value: Option<&str>) -> Result<bool, Prob
 #[derive(Debug)]
 struct ChangesFile {
     path: PathBuf,
-    /// Whether it keeps more than a drain and the readiness.
-    keeps_all: bool,
-    /// What the file contains.
-    stored: Changes,
+    /// This member, if the file is beside the socket. A data directory belongs to one member anyway.
+    owner: Option<Owner>,
+    /// What the file contains for this member.
+    stored: Entries,
+}
+
+type Entries = BTreeMap<String, Entry>;
+
+/// The owner is part of each entry, so that 0.12.0 can read the file after a rollback.
+#[derive(Debug, PartialEq, Eq, Serialize, Deserialize)]
+struct Entry {
+    #[serde(flatten)]
+    change: Change,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    owner: Option<Owner>,
 }
 
 impl ChangesFile {
-    fn read(data_dir: Option<&Path>, socket: &Path) -> Result<Self, Failure> {
+    fn read(data_dir: Option<&Path>, socket: &Path, owner: &Owner) -> Result<Self, Failure> {
         let path =
             data_dir.map_or_else(|| socket.with_added_extension("status"), |dir| dir.join(FILE));
         let stored = match fs::read(&path) {
@@ -254,7 +285,7 @@ impl ChangesFile {
             Err(error)
                 if matches!(error.kind(), ErrorKind::NotFound | ErrorKind::NotADirectory) =>
             {
-                Ok(Changes::new())
+                Ok(Entries::new())
             }
             Err(error) => Err(error),
         };
@@ -266,15 +297,27 @@ impl ChangesFile {
             _ => "without it, the member starts with the metadata of its options",
         };
         let doing = format!("cannot read {} ({advice})", path.display());
-        Ok(Self {
-            path,
-            keeps_all: data_dir.is_some(),
-            stored: stored.map_err(Failure::system(doing))?,
-        })
+        let mut stored = stored.map_err(Failure::system(doing))?;
+        stored.retain(|_, entry| owner.accepts(entry.owner.as_ref()));
+        Ok(Self { path, owner: data_dir.is_none().then(|| owner.clone()), stored })
+    }
+
+    fn changes(&self) -> Changes {
+        self.stored.iter().map(|(key, entry)| (key.clone(), entry.change.clone())).collect()
+    }
+
+    /// What the file keeps of these changes.
+    fn entries_for(&self, mut changes: Changes) -> Entries {
+        changes.retain(|key, change| match key.as_str() {
+            Metadata::READY => change.value.as_deref() == Some("false"),
+            key => is_status(key) || self.owner.is_none(),
+        });
+        let entry = |change| Entry { change, owner: self.owner.clone() };
+        changes.into_iter().map(|(key, change)| (key, entry(change))).collect()
     }
 
     /// Replaces the file atomically.
-    fn write(&mut self, changes: Changes) -> io::Result<()> {
+    fn write(&mut self, changes: Entries) -> io::Result<()> {
         let temporary = self.path.with_extension("tmp");
         // Others may write to the socket's directory, so a link that they have left is not
         // followed.

@@ -70,7 +70,7 @@ pub(crate) async fn run(
     let handover_path = handover::path(socket.path());
     let (options, data_dir) = (args.metadata()?, args.node.data.as_deref());
     let Taken { node: handover, holders, metadata } = take_handover(&handover_path);
-    let metadata = OwnMetadata::load(options, data_dir, socket.path(), metadata)?;
+    let metadata = OwnMetadata::load(options, &args.node, socket.path(), metadata)?;
     let builder = metadata
         .initial()
         .iter()

@@ -26,7 +26,7 @@ pub struct NodeOptions {
     /// Name of this member, unique in the cluster, and the same after a restart. It must not
     /// contain commas or blanks
     #[arg(long)]
-    name: String,
+    pub name: String,
     /// IP address or host name, and UDP port, to listen on. Port 0 lets the system choose one.
     /// Addresses that other hosts can reach also need --keys or --insecure
     #[arg(

@@ -5,6 +5,7 @@ use std::time::Duration;
 
 use axum::http::Method;
 use clap::Subcommand;
+use gossip::Metadata;
 
 use super::outage::{self, Stakes};
 use super::{Shell, period};
@@ -12,7 +13,11 @@ use crate::answer::{Changed, Leases, Length, Seeds};
 use crate::args::value::{duration, names, part};
 use crate::client::{Answer, in_path, in_query};
 use crate::failure::Failure;
+use crate::metadata::is_status;
 use crate::settings::Settings;
+
+const IS_READY: &str =
+    "This member is ready. If the agent restarts with --not-ready, it waits for this call again.";
 
 #[derive(Debug, Subcommand)]
 pub(crate) enum Meta {
@@ -32,8 +37,10 @@ impl Meta {
             Self::Remove { .. } => agent.call(Method::DELETE, &path, None::<&()>).await?,
         };
         let has_changed = print_changed(shell, &answer)?;
-        if has_changed {
-            shell.explain(&format!("The change {}.", restart_clause(shell).await?));
+        if has_changed && key == Metadata::READY && matches!(self, Self::Remove { .. }) {
+            shell.explain(IS_READY);
+        } else if has_changed {
+            shell.explain(&format!("The change {}.", restart_clause(shell, key).await?));
         }
         Ok(())
     }
@@ -63,8 +70,8 @@ impl SetReady {
         let has_changed = print_changed(shell, &answer)?;
         if has_changed {
             shell.explain(&format!(
-                "This member is ready for {ttl:?}, unless you repeat the call. The limit does not \
-                 survive a restart of the agent."
+                "This member is ready for {ttl:?}, unless you repeat the call. After a restart of \
+                 the agent, it is not ready until the next call."
             ));
         }
         Ok(())
@@ -73,12 +80,9 @@ impl SetReady {
     async fn without_limit(&self, shell: &Shell) -> Result<(), Failure> {
         let has_changed = switch(shell, "/v1/ready", self.ready).await?;
         if has_changed && self.ready {
-            shell.explain(
-                "This member is ready. If the agent restarts with --not-ready, it waits for this \
-                 call again.",
-            );
+            shell.explain(IS_READY);
         } else if has_changed {
-            let clause = restart_clause(shell).await?;
+            let clause = restart_clause(shell, Metadata::READY).await?;
             shell
                 .explain(&format!("Pools leave this member out until it is ready. That {clause}."));
         }
@@ -90,7 +94,7 @@ impl SetReady {
 /// already, because maintenance is about to begin.
 pub(crate) async fn drain(shell: &Shell) -> Result<(), Failure> {
     switch(shell, "/v1/drain", true).await?;
-    let clause = restart_clause(shell).await?;
+    let clause = restart_clause(shell, Metadata::DRAINING).await?;
     shell.explain(&format!("Pools leave this member out until `gossipd undrain`. That {clause}."));
     let Leases { leases, awaited_here, .. } =
         shell.agent().await?.get("/v1/leases").await?.parse()?;
@@ -125,11 +129,15 @@ pub(crate) async fn undrain(shell: &Shell) -> Result<(), Failure> {
     Ok(())
 }
 
-/// Says whether a change of the metadata outlasts a restart.
-async fn restart_clause(shell: &Shell) -> Result<&'static str, Failure> {
+/// Says whether a change of this entry of the metadata outlasts a restart.
+async fn restart_clause(shell: &Shell, key: &str) -> Result<&'static str, Failure> {
     let settings: Settings = shell.agent().await?.get("/v1/settings").await?.parse()?;
     Ok(match settings.value("data") {
         Some(_) => "is stored, so it survives a restart of the agent",
+        None if is_status(key) => {
+            "survives a restart of the agent. Without --data it is stored beside the socket, so it \
+             is lost if that directory is deleted, as by a reboot"
+        }
         None => "ends when the agent restarts, because the agent runs without --data",
     })
 }

@@ -83,11 +83,23 @@ impl Agent {
     pub(crate) fn start_without_data(name: &str) -> Self {
         let dir = tempfile::tempdir().expect("a directory");
         let socket = dir.path().join("api.sock");
-        let mut run = gossipd_at(&socket);
-        run.args(["run", "--cluster", &cluster_name(), "--bind", "127.0.0.1:0", "--name", name]);
-        let agent = Self { process: Process::spawn(run.stderr(Stdio::null())), socket, run, dir };
+        let mut run = Self::command_without_data(&socket, &cluster_name(), name);
+        let agent = Self { process: Process::spawn(&mut run), socket, run, dir };
         agent.ask(&["wait", "ready", "--timeout", SOON]);
         agent
+    }
+
+    fn command_without_data(socket: &Path, cluster: &str, name: &str) -> Command {
+        let mut run = gossipd_at(socket);
+        run.args(["run", "--cluster", cluster, "--bind", "127.0.0.1:0", "--name", name]);
+        run.stderr(Stdio::null());
+        run
+    }
+
+    /// Kills the agent, and starts a member without a data directory on the same socket.
+    pub(crate) fn restart_without_data(&mut self, cluster: &str, name: &str) {
+        self.run = Self::command_without_data(&self.socket, cluster, name);
+        self.restart_unchanged();
     }
 
     /// Starts the only voter of a cluster, and waits until it can grant leases.

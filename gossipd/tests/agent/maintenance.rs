@@ -4,7 +4,7 @@ use std::assert_matches;
 use std::net::UdpSocket;
 use std::process::Stdio;
 
-use crate::agents::{Agent, cluster_name, eventually, gossipd_at};
+use crate::agents::{Agent, eventually, gossipd_at};
 use crate::doctor::Findings;
 use crate::process::Process;
 
@@ -26,15 +26,16 @@ fn a_change_says_whether_it_survives_a_restart() {
     assert_eq!(agent.ask(&["drain"]), "it is so already\n");
     assert_eq!(explanation(&agent, &["drain", "--json"]), "");
 
-    let socket = agent.dir().join("other.sock");
-    let mut run = gossipd_at(&socket);
-    run.args(["run", "--cluster", &cluster_name(), "--bind", "127.0.0.1:0", "--name", "n2"]);
-    let _without_data = Process::spawn(run.stderr(Stdio::null()));
-    let ask = |args: &[&str]| gossipd_at(&socket).args(args).output().unwrap();
-    assert!(ask(&["wait", "ready", "--timeout", "60s"]).status.success());
-    let drained = ask(&["drain"]);
-    assert_eq!(drained.stdout, b"changed\n");
-    assert!(String::from_utf8_lossy(&drained.stderr).contains("without --data"), "{drained:?}");
+    let mut agent = Agent::start_without_data("n2");
+    for args in [&["drain"][..], &["set-ready", "false"]] {
+        let said = explanation(&agent, args);
+        assert!(said.contains("survives a restart") && said.contains("reboot"), "{said}");
+    }
+    let said = explanation(&agent, &["meta", "set", "role", "db"]);
+    assert!(said.contains("ends when the agent restarts"), "{said}");
+    agent.restart_unchanged();
+    let kept = serde_json::json!({"gossip.draining": "true", "gossip.ready": "false"});
+    assert_eq!(agent.get("/v1/members/n2")["metadata"], kept);
 }
 
 #[test]

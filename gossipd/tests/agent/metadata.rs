@@ -5,7 +5,7 @@ use std::process::Stdio;
 
 use serde_json::{Value, json};
 
-use crate::agents::{Agent, eventually};
+use crate::agents::{Agent, cluster_name, eventually};
 
 fn metadata(agent: &Agent) -> Value {
     agent.get("/v1/members/n1")["metadata"].clone()
@@ -99,6 +99,21 @@ fn a_drain_and_the_end_of_a_timed_readiness_survive_a_crash_without_a_data_direc
 }
 
 #[test]
+fn a_drain_does_not_pass_to_another_member_on_the_same_socket() {
+    let mut agent = Agent::start_without_data("n1");
+    agent.ask(&["drain"]);
+    agent.ask(&["set-ready", "false"]);
+    agent.ask(&["handover"]);
+    let (own, other) = (cluster_name(), format!("{}-other", cluster_name()));
+    for (cluster, name, applies) in [(&own, "n2", false), (&other, "n1", false), (&own, "n1", true)]
+    {
+        agent.restart_without_data(cluster, name);
+        let status = agent.get("/v1/self");
+        assert!(status["draining"] == applies && status["not_ready"] == applies, "{status}");
+    }
+}
+
+#[test]
 fn a_new_name_that_lists_cannot_express_is_refused_but_an_existing_one_opens() {
     let dir = tempfile::tempdir().expect("a directory");
     for name in [" web", "a b", "a,b", "web\n"] {
@@ -114,7 +129,7 @@ fn a_new_name_that_lists_cannot_express_is_refused_but_an_existing_one_opens() {
     fs::remove_dir_all(&data).expect("writable");
     let runtime = tokio::runtime::Builder::new_current_thread().enable_all().build();
     runtime.expect("a runtime").block_on(async {
-        let builder = gossip::Node::builder(crate::agents::cluster_name(), "a b").data_dir(data);
+        let builder = gossip::Node::builder(cluster_name(), "a b").data_dir(data);
         builder.start().await.expect("starts").shutdown().await;
     });
     agent.restart("a b", &[]);

@@ -8,7 +8,7 @@ use std::process::Stdio;
 
 use serde_json::Value;
 
-use crate::agents::Agent;
+use crate::agents::{Agent, cluster_name, eventually};
 
 /// The paths of this file or folder in all releases that have it.
 fn in_releases(name: &str) -> Vec<PathBuf> {
@@ -33,6 +33,31 @@ fn metadata_that_a_release_has_stored_is_in_effect() {
         agent.restart("n1", &["--meta", values["option"].as_str().expect("a text")]);
         assert_eq!(agent.get("/v1/members/n1")["metadata"], values["metadata"], "{folder:?}");
     }
+}
+
+/// The file of 0.12.0 names no member, so it belongs to the first one that reads it.
+#[test]
+fn the_status_file_of_0_12_is_in_effect() {
+    const STATUS: &str = r#"{
+  "gossip.draining": {
+    "value": "true",
+    "option": null
+  },
+  "gossip.ready": {
+    "value": "false",
+    "option": null
+  }
+}"#;
+    let mut agent = Agent::start_without_data("n1");
+    let file = agent.dir().join("api.sock.status");
+    fs::write(&file, STATUS).expect("writable");
+    agent.restart_unchanged();
+    let status = agent.get("/v1/self");
+    assert!(status["draining"] == true && status["not_ready"] == true, "{status}");
+
+    eventually("the owner", || fs::read_to_string(&file).is_ok_and(|text| text.contains("n1")));
+    agent.restart_without_data(&cluster_name(), "n2");
+    assert_eq!(agent.get("/v1/self")["draining"], false);
 }
 
 /// The leases have run out long ago, so the node refuses the handover. The agent must still have
