@@ -6,6 +6,7 @@
 use std::time::Duration;
 
 use crate::core::Node as Core;
+use crate::core::node::holder::LeaseWait;
 use crate::core::types::quorum_status::QuorumStatus;
 use crate::core::voting::status::verdicts::IN_TOUCH_INTERVALS;
 
@@ -25,6 +26,18 @@ impl MemberContact {
     /// Whether the pools are filled, and [`Node::ready`](crate::Node::ready) returns.
     pub(crate) fn is_ready(self) -> bool {
         self != Self::Joining
+    }
+
+    /// Corrects the core's reason for a wait. The core does not know of a start alone, and takes
+    /// itself for the first node if its only seed is itself.
+    pub(crate) fn explain(self, wait: LeaseWait) -> LeaseWait {
+        match (self, wait) {
+            (Self::Alone, LeaseWait::Joining) => LeaseWait::Alone,
+            (Self::Joining, LeaseWait::NoVoters | LeaseWait::Bootstrapping { .. }) => {
+                LeaseWait::Joining
+            }
+            (_, wait) => wait,
+        }
     }
 }
 

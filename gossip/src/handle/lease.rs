@@ -120,7 +120,9 @@ impl Node {
     /// [`NodeError`] if the name cannot be used, or if the node no longer runs.
     pub async fn why_waiting(&self, name: impl AsRef<str>) -> Result<Option<LeaseWait>, NodeError> {
         let lease = LeaseName::new(name)?;
-        Ok(self.ask(move |core, now| core.why_waiting(now, &lease)).await?)
+        let wait = self.ask(move |core, now| core.why_waiting(now, &lease)).await?;
+        let contact = self.shared.status.borrow().contact;
+        Ok(wait.map(|wait| contact.explain(wait)))
     }
 
     /// Who holds a lease. `None` if it is free, or if this node has no [`view`](Self::view). A
@@ -361,6 +363,9 @@ impl Permit<'_> {
     /// How long after the check the lease remains valid even if no further renewal arrives.
     /// Unless you release or drop the lease, no other node gets it before then. That also holds if
     /// [`Node::leave`] or a [wrong clock](crate::clock::OnWrongClock) makes the next check fail.
+    ///
+    /// A later call of [`Lease::end_unless_checked`] can end the lease sooner, because the node
+    /// releases it as soon as that watchdog expires.
     ///
     /// Use this to plan, such as whether to start a job, and still check before each step. New
     /// renewals extend the lease.

@@ -73,8 +73,9 @@ impl Node {
     ///
     /// 1. It ends its leases, so that [`Lease::check`](crate::lease::Lease::check) fails. It
     ///    releases each of them once its handle is dropped or its last permit has ended, because
-    ///    work may rely on that permit. A lease that is still in use after the timeout expires as
-    ///    after a crash. To avoid this wait, release or drop your leases first.
+    ///    work may rely on that permit. This step waits for a permit that ends within 10 s, even
+    ///    beyond the timeout. A lease with a longer permit expires as after a crash. To avoid both,
+    ///    release or drop your leases first.
     /// 2. It hands its key/value [state](crate::state) to its neighbours. If it cannot, it reports
     ///    [`Event::StateNotHandedOver`](crate::Event::StateNotHandedOver), and still leaves.
     /// 3. It asks the voters to record that it has left, unless most of them are gone. A node that

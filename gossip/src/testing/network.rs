@@ -91,7 +91,7 @@ impl Network {
     }
 
     /// Starts a node on each of [`hosts(count)`](Self::hosts), and waits until they have formed a
-    /// cluster. All are voters, so `count` is at most 9.
+    /// cluster and none is [cut off](Node::is_cut_off). All are voters, so `count` is at most 9.
     ///
     /// These nodes do not return after a crash. For that, start them in a [program](Host::run).
     ///

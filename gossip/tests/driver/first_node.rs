@@ -2,6 +2,7 @@
 
 use std::time::Duration;
 
+use gossip::lease::LeaseWait;
 use gossip::testing::{Network, Outcome, PORT};
 use gossip::{Builder, Node};
 use tokio::time::{Instant, sleep, timeout, timeout_at};
@@ -119,6 +120,12 @@ async fn a_sole_voter_that_has_started_alone_does_not_bootstrap() -> Outcome {
     let node = builder(&network, "n1", &NAMES).voters(["n1"]).data_dir("data").start().await?;
     node.ready().await?;
     assert!(timeout(5 * SECOND, node.cluster_id()).await.is_err());
+    assert_eq!(node.why_waiting("job").await?, Some(LeaseWait::Alone));
+
+    // That is the advice for a cluster that has never had another member.
+    node.shutdown().await;
+    let node = builder(&network, "n1", &[]).voters(["n1"]).data_dir("data").start().await?;
+    timeout(5 * SECOND, node.acquire("job")).await??.release().await;
     Ok(())
 }
 

@@ -78,7 +78,7 @@ impl Until {
         match self {
             Self::Ready => {
                 "this member has not met the cluster yet, and may be cut off: see `gossipd doctor`. \
-                 In a new cluster, start the second member before you wait for the first".to_owned()
+                 In a new cluster, start the first seed before you wait for another member".to_owned()
             }
             Self::Quorum => {
                 "there are no voters, or no majority is reachable: see `gossipd voters`".to_owned()

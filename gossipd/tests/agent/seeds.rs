@@ -32,7 +32,7 @@ fn the_first_member_says_why_it_is_not_ready() {
         String::from_utf8_lossy(&n1.run(&["watch", "--past"]).stdout).contains("start a seed")
     });
     let waited = n1.run(&["wait", "ready", "--timeout", "0"]);
-    assert!(String::from_utf8_lossy(&waited.stderr).contains("start the second"), "{waited:?}");
+    assert!(String::from_utf8_lossy(&waited.stderr).contains("start the first seed"), "{waited:?}");
 }
 
 /// The system's resolver, in a network namespace that has no name server.

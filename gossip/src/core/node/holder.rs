@@ -4,7 +4,7 @@ use std::fmt;
 
 use super::Node as Core;
 use crate::core::consensus::quorum::LEASES_MAX;
-use crate::core::events::voter_health::{OTHER_HISTORY_ADVICE, OTHER_HISTORY_CAUSE};
+use crate::core::events::voter_health::{OTHER_HISTORY_ADVICE, OTHER_HISTORY_CAUSE, VoterHealth};
 use crate::core::pool::Peer;
 use crate::core::types::time::{Moment, Now};
 use crate::core::types::view::{ClusterId, Epoch, LeaseName};
@@ -54,6 +54,9 @@ impl fmt::Display for Holder {
 pub enum LeaseWait {
     /// The node has not caught up with any of its seeds yet.
     Joining,
+    /// The node has started alone. It takes no part in a bootstrap until a seed responds, because
+    /// it may have lost its disk and its cluster may still exist.
+    Alone,
     /// The node knows of no voters, and was told of no initial voters. It waits until other nodes
     /// bootstrap the cluster.
     NoVoters,
@@ -64,6 +67,8 @@ pub enum LeaseWait {
     },
     /// No majority of the voters vouches for this node.
     NoQuorum,
+    /// At least half of the voters have lost their data directories.
+    VotersLost(VoterHealth),
     /// Another process holds the lease.
     Held(Holder),
     /// The node has no view from its [store](crate::store) yet.
@@ -81,6 +86,12 @@ impl fmt::Display for LeaseWait {
                 "this node has not joined its cluster yet: check that a seed is running and \
                  reachable",
             ),
+            Self::Alone => f.write_str(
+                "this node has started alone, and waits for a seed because its cluster may exist \
+                 elsewhere: start a seed, or remove the seeds, but only if this cluster has never \
+                 had another member",
+            ),
+            Self::VotersLost(health) => health.fmt(f),
             Self::OtherHistory => write!(
                 f,
                 "this node has another history of decisions than most voters, {OTHER_HISTORY_CAUSE}: \
@@ -100,7 +111,7 @@ impl fmt::Display for LeaseWait {
                 write!(
                     f,
                     "there are no voters yet: all initial voters ({names}) must run at the same \
-                     time, each with a data directory"
+                     time, each with a data directory and the same lease length"
                 )
             }
             Self::NoQuorum => f.write_str(
@@ -182,7 +193,8 @@ impl Core {
         if self.quorum().relies_on_vouchers()
             && self.quorum().lease_until().passed_on_either(now.into())
         {
-            return Some(LeaseWait::NoQuorum);
+            let lost = self.voter_health().filter(VoterHealth::is_lost);
+            return Some(lost.map_or(LeaseWait::NoQuorum, LeaseWait::VotersLost));
         }
         let Some(holder) = self.holder(lease) else {
             return (self.quorum().view()?.leases.len() >= LEASES_MAX).then_some(LeaseWait::Full);

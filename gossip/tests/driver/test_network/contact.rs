@@ -5,6 +5,7 @@ use std::io::Write;
 use std::sync::{Arc, Mutex};
 use std::time::Duration;
 
+use gossip::lease::LeaseWait;
 use gossip::testing::{Network, Outcome};
 use gossip::{Builder, Node};
 use tokio::time::{sleep, timeout};
@@ -173,8 +174,26 @@ async fn a_node_whose_only_seed_is_itself_has_joined_once_it_is_in_quorum() -> O
         let node = network.host("n1").attach(builder).start().await?;
         sleep(SECOND).await;
         assert!(!node.has_joined(), "it is still waiting");
+        if !has_joined {
+            assert_eq!(node.why_waiting("job").await?, Some(LeaseWait::Joining));
+        }
         sleep(5 * SECOND).await;
         assert_eq!((node.has_joined(), node.is_cut_off()), (has_joined, !has_joined));
     }
+    Ok(())
+}
+
+#[tokio::test(start_paused = true)]
+async fn a_request_for_a_lease_says_that_the_voters_have_lost_their_disks() -> Outcome {
+    let network = network();
+    let nodes = network.start_cluster(3).await?;
+    let mut restarted = Vec::new();
+    for host in &network.hosts(2) {
+        host.restart_with_empty_disk();
+        restarted.push(host.builder().data_dir("data").start().await?);
+    }
+    sleep(10 * SECOND).await;
+    let why = nodes[2].why_waiting("job").await?.ok_or("a reason")?.to_string();
+    assert!(why.contains("lost too many data directories"), "{why}");
     Ok(())
 }

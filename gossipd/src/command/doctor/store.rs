@@ -15,9 +15,9 @@ const LEASE_FOR_ONE_VOTER: f64 = GRACE_FOR_ONE_VOTER / 10.0;
 pub(super) fn check(store: &Store, members: usize, lease: Option<f64>) -> Vec<Finding> {
     let mut findings = vec![requests(store)];
     if store.voters_unheard {
-        let message = "this member hears no majority of the voters in the store: unless they have \
-                       crashed, a firewall or a NetworkPolicy blocks UDP between them and this \
-                       member";
+        let message = "this member hears no majority of the voters in the store: if they have \
+                       crashed, keep the directory of the socket or the exit_dir across restarts. \
+                       If they are running, check that no firewall or NetworkPolicy blocks UDP";
         findings.push(Finding::wrong(CHECK, message));
     }
     findings
