@@ -21,7 +21,7 @@ const PROBE_GAP_INTERVALS: u32 = 3;
 /// The shortest such time. Two rounds still fit in a second.
 const PROBE_GAP_MIN: Duration = Duration::from_millis(400);
 /// How many replies of one process lead to a join request. A process that has not joined by then
-/// is waiting for its own seeds, or belongs to another cluster, and is left to the slow rounds.
+/// is waiting for its own seeds or to rejoin, and is left to the slow rounds.
 const REQUESTS_MAX: u32 = 8;
 
 #[derive(Debug, Clone, Default)]
@@ -40,6 +40,8 @@ struct Seed {
     nonce: Option<Tag>,
     /// The process that has last replied without being a member, and how often it has.
     stranger: Option<(InstanceId, u32)>,
+    /// Whether the node there has refused this one. It would only be disturbed by probes.
+    has_rejected: bool,
 }
 
 impl AbsentSeeds {
@@ -48,7 +50,13 @@ impl AbsentSeeds {
         self.seeds.retain(|seed| addrs.contains(&seed.addr));
         for &addr in addrs {
             if self.seeds.iter().all(|seed| seed.addr != addr) {
-                self.seeds.push(Seed { addr, member: None, nonce: None, stranger: None });
+                self.seeds.push(Seed {
+                    addr,
+                    member: None,
+                    nonce: None,
+                    stranger: None,
+                    has_rejected: false,
+                });
             }
         }
     }
@@ -58,6 +66,13 @@ impl AbsentSeeds {
             if is_same_addr(seed.addr, member.addr) {
                 seed.note_member(member);
             }
+        }
+    }
+
+    /// Stops the probes of an address until a member has been there.
+    pub(super) fn note_rejection(&mut self, addr: SocketAddr) {
+        for seed in &mut self.seeds {
+            seed.has_rejected |= is_same_addr(seed.addr, addr);
         }
     }
 
@@ -71,7 +86,8 @@ impl AbsentSeeds {
         }
         self.next_round = Some(now + gap);
         for seed in &mut self.seeds {
-            if seed.is_absent(membership)
+            if !seed.has_rejected
+                && seed.is_absent(membership)
                 && is_chosen(cx, membership)
                 && let Some(permit) = Permit::for_round(cx, Purpose::AbsentSeed)
             {
@@ -104,7 +120,7 @@ impl AbsentSeeds {
 impl Seed {
     fn note_member(&mut self, member: &Record) {
         self.member = Some((member.identity.id.key(), member.addr));
-        self.stranger = None;
+        (self.stranger, self.has_rejected) = (None, false);
     }
 
     /// An unreachable member counts as absent, because no heartbeats go to its address.

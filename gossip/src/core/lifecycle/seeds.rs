@@ -75,6 +75,7 @@ impl Seeds {
     /// Notes that the node at `addr` will not admit this one, so that only the rounds try it again.
     pub(crate) fn note_rejection(&mut self, addr: SocketAddr) {
         self.unmet.give_up_on(addr);
+        self.absent.note_rejection(addr);
     }
 
     /// Notes a member of some cluster, to which this node turns if its own seeds stay silent.
