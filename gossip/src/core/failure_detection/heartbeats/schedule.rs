@@ -131,6 +131,14 @@ impl Schedule {
         Some(self.due.saturating_sub(before_next))
     }
 
+    /// When the first turn at or after `time` is due, in this interval or a later one.
+    pub(super) fn turn_from(&self, time: Duration, interval: Duration) -> Duration {
+        let gap = interval / turns(interval) as u32;
+        let began = self.due.saturating_sub(interval);
+        let gaps = time.saturating_sub(began).as_nanos().div_ceil(gap.as_nanos());
+        began.saturating_add(gap.saturating_mul(u32::try_from(gaps).unwrap_or(u32::MAX)))
+    }
+
     /// By how much the `boot` clock has run ahead of the `raw` one in this interval.
     pub(super) fn slew(&self, now: Moment) -> Duration {
         let begun = self.sent[self.seq as usize % Self::KEPT_HEARTBEATS];

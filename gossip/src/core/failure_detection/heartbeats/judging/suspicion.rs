@@ -217,8 +217,10 @@ impl Detection {
         let peer = self.neighbour(key).filter(|peer| peer.is_heard())?;
         // An unanswered probe raises the level, so a copy is told of the probe that would be sent.
         let mut probed = peer.silence.detector.clone();
-        let probe_at = first_probe_at(peer, cx.config.interval).max(probed.deadline(LATE_PHI));
-        probed.on_probe_sent(probe_at);
+        // The node finds that the peer is late only when it next sends heartbeats.
+        let interval = cx.config.interval;
+        let found_at = self.schedule.turn_from(first_probe_at(peer, interval), interval);
+        probed.on_probe_sent(found_at.max(probed.deadline(LATE_PHI)));
         let limit = silence_limit(cx, peer);
         let pause_end = peer.silence.paused_until().unwrap_or_default();
         let due = self.overdue_at(cx, peer, &probed).min(limit).max(pause_end);
