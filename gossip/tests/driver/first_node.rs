@@ -5,7 +5,7 @@ use std::time::Duration;
 use gossip::lease::LeaseWait;
 use gossip::testing::{Network, Outcome, PORT};
 use gossip::{Builder, Node};
-use tokio::time::{Instant, sleep, timeout, timeout_at};
+use tokio::time::{Instant, sleep, timeout};
 
 use crate::common::{KEY, NAMES};
 
@@ -184,28 +184,6 @@ async fn the_first_seed_does_not_serve_alone_however_long_it_was_away() -> Outco
             let pool = first.pool().build().await?.snapshot();
             assert!(pool.len() > 1, "{seeds:?}, {leaves}, {members_restart}");
         }
-    }
-    Ok(())
-}
-
-#[tokio::test(start_paused = true)]
-async fn the_probes_of_an_absent_seed_do_not_grow_with_the_cluster() -> Outcome {
-    for size in [8, 24] {
-        let (network, mut nodes) = (network(), Vec::new());
-        let absent = network.host("absent").udp_bind(PORT)?;
-        for host in network.hosts(size) {
-            nodes.push(builder(&network, host.name(), &["n1", "absent"]).start().await?);
-        }
-        let count_for = async |time| {
-            let (end, mut datagrams) = (Instant::now() + time, 0);
-            while timeout_at(end, absent.recv_from(&mut [0; 1500])).await.is_ok() {
-                datagrams += 1;
-            }
-            datagrams
-        };
-        count_for(6 * SECOND).await;
-        let per_second = count_for(10 * SECOND).await / 10;
-        assert!((12..=24).contains(&per_second), "{per_second} in a cluster of {size}");
     }
     Ok(())
 }

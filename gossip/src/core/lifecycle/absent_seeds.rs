@@ -123,10 +123,10 @@ impl Seed {
         (self.stranger, self.has_rejected) = (None, false);
     }
 
-    /// An unreachable member counts as absent, because no heartbeats go to its address.
+    /// An unreachable member is still listed, and the checks of such members find it.
     fn is_absent(&self, membership: &Membership) -> bool {
         let is_present = self.member.is_some_and(|(key, addr)| {
-            membership.members.of(key).is_some_and(|slot| slot.record.addr == addr)
+            membership.members.listed(key).is_some_and(|slot| slot.record.addr == addr)
         });
         !is_present && !is_same_addr(self.addr, membership.own().addr)
     }

@@ -234,6 +234,10 @@ fn a_seed_whose_own_seed_is_down_admits_new_nodes_at_half_loss() {
     assert_within("one of two seeds is down", times, 10 * SECOND);
 }
 
+fn probes(world: &World) -> u64 {
+    world.hosts.iter().flat_map(|host| &host.node).map(|node| node.counters().probes).sum()
+}
+
 #[test]
 fn seeds_that_are_down_get_few_requests() {
     for (seeds, first_max, later_max) in [(&[1][..], 100, 70), (&[1, 2, 3], 130, 200)] {
@@ -241,9 +245,11 @@ fn seeds_that_are_down_get_few_requests() {
         let config = world.config.clone();
         start(&mut world, 0, &config, seeds);
         let [first, _, later] = [60, 120, 600].map(|seconds| {
-            let before = world.hosts[0].sent;
+            let before = (world.hosts[0].sent, probes(&world));
             world.run_for(Duration::from_secs(seconds));
-            world.hosts[0].sent - before
+            let probes = probes(&world) - before.1;
+            assert!(probes <= seconds * seeds.len() as u64 * 5 / 2, "{probes} probes");
+            world.hosts[0].sent - before.0 - probes
         });
         println!(
             "seeds {seeds:?}: {first} requests in the first minute, {later} in ten later ones"
@@ -291,7 +297,7 @@ fn stop_seeds(world: &mut World) -> usize {
 /// A seed that leaves and returns knows no member, so the members have to find it.
 #[test]
 fn seeds_that_restart_together_are_found_within_a_second() {
-    for (hosts, seconds) in [(5, 1), (5, 13), (5, 295), (40, 3)] {
+    for (hosts, seconds) in [(5, 1), (5, 13), (5, 313), (40, 3)] {
         let mut world = default_cluster(hosts, 0, 1);
         let seeds = stop_seeds(&mut world);
         world.run_for(Duration::from_secs(seconds));
@@ -309,11 +315,8 @@ fn seeds_that_restart_together_are_found_within_a_second() {
 }
 
 #[test]
-fn the_probes_of_a_seed_do_not_grow_with_the_cluster_and_end() {
-    let probes = |world: &World| -> u64 {
-        world.hosts.iter().flat_map(|host| &host.node).map(|node| node.counters().probes).sum()
-    };
-    for (hosts, seconds, expected) in [(12, 5, 10..25), (60, 5, 10..25), (5, 300, 0..1)] {
+fn the_probes_of_a_seed_do_not_grow_with_the_cluster() {
+    for (hosts, seconds, expected) in [(12, 5, 10..25), (60, 5, 10..25), (5, 300, 4..6)] {
         let mut world = default_cluster(hosts, 0, 1);
         let seeds = stop_seeds(&mut world) as u64;
         world.run_for(Duration::from_secs(seconds));
