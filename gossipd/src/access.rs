@@ -94,7 +94,7 @@ impl AppState {
 
     fn agent(&self) -> Result<Agent, Problem> {
         let starting = || {
-            let message = "the member has not started yet: it waits until a seed can be resolved, \
+            let message = "the member has not started yet: if that lasts, no seed can be resolved, \
                            as the log says";
             Problem::new(StatusCode::SERVICE_UNAVAILABLE, "starting", message)
         };

@@ -91,9 +91,15 @@ impl Agent {
         if self.is_ready().await? { Ok(()) } else { Err(Problem::joining()) }
     }
 
+    /// Also fails on a member that has started alone, which cannot tell what exists elsewhere.
+    pub(crate) async fn require_joined(&self) -> Result<(), Problem> {
+        self.require_ready().await?;
+        if self.node().has_joined() { Ok(()) } else { Err(Problem::alone()) }
+    }
+
     /// Also fails during a rejoin, when a running member may be missing from the list.
     pub(crate) async fn require_member_list(&self, unlisted: &NodeId) -> Result<(), Problem> {
-        self.require_ready().await?;
+        self.require_joined().await?;
         if self.0.joining.is_rejoining(self.node(), unlisted).await? {
             Err(Problem::joining())
         } else {

@@ -65,13 +65,19 @@ impl Problem {
     pub(crate) fn no_voters() -> Self {
         let message = "this cluster has no voters, so it has no leases and no verdicts: for \
                        those, start 1, 3 or 5 members with --data and the same --voters, or give \
-                       all members a --store";
+                       all members a --store. If you have, `gossipd doctor` says what is missing";
         Self::new(StatusCode::NOT_FOUND, Self::NO_VOTERS, message)
     }
 
     pub(crate) fn joining() -> Self {
         let message = "this member has not caught up with the cluster yet: if that lasts, run \
                        `gossipd doctor`";
+        Self::new(StatusCode::SERVICE_UNAVAILABLE, "joining", message)
+    }
+
+    pub(crate) fn alone() -> Self {
+        let message = "this member has started alone, and its cluster may exist elsewhere: start \
+                       another member, or run `gossipd doctor`";
         Self::new(StatusCode::SERVICE_UNAVAILABLE, "joining", message)
     }
 

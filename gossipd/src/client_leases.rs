@@ -276,11 +276,11 @@ async fn why_late(node: &Node, lease: &LeaseName) -> Problem {
     loop {
         let view = match node.view().await {
             Ok(Some(view)) => view,
-            Ok(None) => {
-                return late(
-                    "there are no voters yet: start all nodes of --voters, or see `gossipd store`",
-                );
-            }
+            Ok(None) => match node.why_waiting(lease).await {
+                Ok(Some(why)) => return late(&why.to_string()),
+                // The view has just arrived, or the node has stopped.
+                _ => continue,
+            },
             Err(stopped) => return stopped.into(),
         };
         match view.holder(lease) {

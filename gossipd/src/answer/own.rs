@@ -22,8 +22,14 @@ pub(crate) struct Own {
     pub(crate) addr_lost: bool,
     /// For how many seconds the agent has been running.
     pub(crate) uptime: f64,
-    /// Whether the member has caught up with the cluster.
+    /// Whether the member has caught up with the cluster, or has started alone.
     pub(crate) ready: bool,
+    /// Whether it has started alone, and has not reached its cluster since.
+    #[serde(default)]
+    pub(crate) alone: bool,
+    /// Whether it knows of voters, and is not in contact with a majority of them.
+    #[serde(default)]
+    pub(crate) cut_off: bool,
     /// Whether its application has said that it is not ready for work.
     pub(crate) not_ready: bool,
     pub(crate) draining: bool,

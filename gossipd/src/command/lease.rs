@@ -12,7 +12,7 @@ use clap::Subcommand;
 use gossip::lease::LeaseName;
 
 use super::{Shell, period};
-use crate::answer::{Leases, Released};
+use crate::answer::{Leases, Own, Problem, Released};
 use crate::args::value::duration;
 use crate::client::{Deadline, in_path};
 use crate::failure::Failure;
@@ -119,9 +119,14 @@ impl Lease {
                 )));
             }
             Self::List => {
-                if !shell.agent().await?.get("/v1/self").await?.parse::<crate::answer::Own>()?.ready
-                {
-                    return Err(Failure::Refused(crate::answer::Problem::joining()));
+                let own: Own = shell.agent().await?.get("/v1/self").await?.parse()?;
+                // An empty list would say that all leases are free.
+                if !own.ready {
+                    return Err(Failure::Refused(Problem::joining()));
+                } else if own.alone {
+                    return Err(Failure::Refused(Problem::alone()));
+                } else if own.cut_off && own.epoch.is_none() {
+                    return Err(Failure::Refused(Problem::isolated()));
                 }
                 let answer = shell.agent().await?.get("/v1/leases").await?;
                 shell.print(&answer, |leases| table(&leases).to_string())?;

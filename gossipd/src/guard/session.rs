@@ -78,8 +78,8 @@ impl Session {
         match client.get("/v1/leases").await?.parse::<Leases>()?.length() {
             Some(length) => check_grace(task.grace, length)?,
             None => log.write_once(
-                "the agent knows no voters yet: waiting for them. If it is not just joining, the \
-                 cluster needs 3 or 5 members with --voters and --data, or a --store that answers",
+                "the agent knows no voters yet: waiting for them. If that lasts, run `gossipd \
+                 doctor`",
             ),
         }
         let wait =

@@ -89,10 +89,7 @@ pub(super) async fn holder(
 ) -> Result<Response, Problem> {
     let lease = LeaseName::new(&name)
         .map_err(|error| Problem::invalid(format!("the name of the lease: {error}")))?;
-    // A member that is joining, or has started alone, cannot tell whether a lease is held elsewhere.
-    if !agent.node().has_joined() {
-        return Err(Problem::joining());
-    }
+    agent.require_joined().await?;
     let describe = move |holder: Option<gossip::lease::Holder>, unknown| LeaseHolder {
         lease: lease.clone(),
         holder: holder.map(Into::into),

@@ -18,6 +18,7 @@ pub(super) async fn own(ToRead(agent): ToRead) -> Result<Json<Own>, Problem> {
     let identity = node.identity().await?;
     let metadata = own_metadata(node).await?;
     let seconds = |[least, most]: [i64; 2]| [least as f64 / 1e6, most as f64 / 1e6];
+    let ready = agent.is_ready().await?;
     Ok(Json(Own {
         cluster: agent.settings().value("cluster").unwrap_or_default().to_owned(),
         release: env!("CARGO_PKG_VERSION").to_owned(),
@@ -26,7 +27,9 @@ pub(super) async fn own(ToRead(agent): ToRead) -> Result<Json<Own>, Problem> {
         addr: node.addr(),
         addr_lost: is_lost(node.addr()),
         uptime: agent.started().elapsed().as_secs_f64(),
-        ready: agent.is_ready().await?,
+        ready,
+        alone: ready && !node.has_joined(),
+        cut_off: node.is_cut_off(),
         not_ready: !metadata.is_ready(),
         draining: metadata.is_draining(),
         partially_connected: own_exclusion(&agent).await? == Some(Exclusion::PartiallyConnected),

@@ -62,6 +62,7 @@ fn each_state_is_as_the_reference_says() {
         drop((n2, n3));
         eventually("n1 misses the voters", || status(&n1, &["holder", "job"]) != 0);
         check(&n1, "joined | lost");
+        assert_eq!(n1.get("/v1/self")["cut_off"], true);
     }
 }
 
@@ -74,4 +75,8 @@ fn an_agent_whose_only_seed_is_itself_does_not_call_a_lease_free() {
     assert_eq!(status(&n1, &["holder", "job"]), 69);
     n1.ask(&["wait", "ready", "--timeout", "60s"]);
     check(&n1, "alone | none known");
+    assert_eq!(status(&n1, &["lease", "list"]), 69);
+    assert_eq!(status(&n1, &["wait", "gone", "n2", "--timeout", "0"]), 75);
+    let doctor = String::from_utf8(n1.run(&["doctor"]).stdout).expect("UTF-8");
+    assert!(doctor.contains("has started alone"), "{doctor}");
 }

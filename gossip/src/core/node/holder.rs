@@ -88,8 +88,8 @@ impl fmt::Display for LeaseWait {
             ),
             Self::Alone => f.write_str(
                 "this node has started alone, and waits for a seed because its cluster may exist \
-                 elsewhere: start a seed, or remove the seeds, but only if this cluster has never \
-                 had another member",
+                 elsewhere: start a seed, or restart this node without seeds, but only if this \
+                 cluster has never had another member",
             ),
             Self::VotersLost(health) => health.fmt(f),
             Self::OtherHistory => write!(

@@ -191,6 +191,10 @@ impl IncidentLog {
             }
             Event::Ready => {
                 self.is_ready = true;
+                // Without another member, it may yet wait for one, or serve alone.
+                if !core.has_caught_up() {
+                    return;
+                }
                 (Level::INFO, "this node has joined, and knows the cluster")
             }
             Event::Standing { standing: QuorumStatus::Isolated, .. } => {

@@ -28,14 +28,20 @@ pub(super) fn check(state: &AgentState) -> Vec<Finding> {
 fn quorum_status(state: &AgentState) -> Finding {
     const CHECK: &str = "standing";
     match state.own.standing {
-        QuorumStatus::Isolated => Finding::wrong(
+        QuorumStatus::Evicted => Finding::wrong(
+            CHECK,
+            "this member was declared dead, and is coming back: see what stopped it before",
+        ),
+        _ if state.own.cut_off && state.view.is_some() => Finding::wrong(
             CHECK,
             "this member is not in contact with a majority of the voters: check its network, and \
              the voters",
         ),
-        QuorumStatus::Evicted => Finding::wrong(
+        _ if state.own.alone => Finding::note(
             CHECK,
-            "this member was declared dead, and is coming back: see what stopped it before",
+            "this member has started alone. If it has other seeds, it takes no part in a bootstrap \
+             until one responds: restart it without them only if this cluster has never had \
+             another member",
         ),
         _ if !state.own.ready => {
             let source = if state.store.is_some() { "store" } else { "seeds" };
@@ -209,6 +215,8 @@ fn disagreement(state: &AgentState) -> Option<Finding> {
 fn list_of_initial_voters(state: &AgentState) -> Option<Finding> {
     state.view.as_ref()?;
     state.setting("voters")?;
+    // Without a data directory it cannot vote, and needs the list to know that there are voters.
+    state.setting("data")?;
     let advice = "the bootstrap is over: take --voters out of the start scripts. With it, voters \
                   that lose all their disks start a second cluster";
     Some(Finding::note("settings", advice))
