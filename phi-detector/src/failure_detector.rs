@@ -11,6 +11,7 @@ const THRESHOLD_DEFAULT: f64 = 4.0;
 /// use phi_detector::FailureDetector;
 ///
 /// let mut peer = FailureDetector::default();
+/// peer.start_watching(); // so that it is suspected even if it never sends a heartbeat
 /// peer.heartbeat(); // whenever one arrives
 /// assert!(peer.is_available());
 /// ```
@@ -101,6 +102,8 @@ impl FailureDetector {
 
     /// When the peer stops being available, unless a heartbeat arrives first. `None` means never,
     /// as before the first heartbeat.
+    ///
+    /// A heartbeat can move it in either direction, so read it again after each one.
     pub fn deadline(&self) -> Option<Instant> {
         self.clock?.instant(self.detector.deadline(self.threshold))
     }

@@ -18,4 +18,5 @@ mod peer_set;
 mod probing;
 mod request_timeout;
 mod settings;
+mod usual_gap;
 mod watching;
