@@ -1,7 +1,8 @@
 //! The slowest of the recent responses.
 //!
-//! The estimator remembers a slow period for 100,000 requests. This lets the timeout fall sooner,
-//! once so many responses have been fast that few are likely to be slower than all of them.
+//! The estimator remembers a slow period for 100,000 requests, unless all requests were slow, as in
+//! an outage. This lets the timeout fall sooner, once so many responses have been fast that few are
+//! likely to be slower than all of them.
 
 /// The threshold allows so many timeouts in one block of responses.
 const TIMEOUTS_PER_BLOCK: f64 = 3.0;

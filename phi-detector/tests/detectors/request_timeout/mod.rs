@@ -9,6 +9,7 @@ use rand::rngs::Xoshiro256PlusPlus;
 use rand::{RngExt, SeedableRng};
 use std::cmp::Reverse;
 use std::collections::BinaryHeap;
+use std::ops::Range;
 use std::time::Duration;
 
 const MS: Duration = Duration::from_millis(1);
@@ -109,10 +110,21 @@ fn lost_requests_are_not_learnt_as_slow_ones() {
     }
 }
 
-/// Sends a request every 5 ms for two minutes, and loses all of them during `outage`. Returns the
-/// timeout of each request, with its time.
-fn timeouts_around(outage: std::ops::Range<Duration>) -> Vec<(Duration, Duration)> {
-    let (mut random, mut timeout) = (Random::new(5), new(3.0));
+/// What becomes of the requests that are sent during an outage.
+#[derive(Debug, Clone, Copy, PartialEq)]
+enum Fate {
+    Lost,
+    /// The client waits beyond the timeout, and they are answered when the outage ends.
+    AnsweredLate,
+}
+
+/// Sends a request every 5 ms for two minutes. Returns the timeout of each request, with its time.
+fn timeouts_around(
+    mut timeout: RequestTimeout,
+    outage: &Range<Duration>,
+    fate: Fate,
+) -> Vec<(Duration, Duration)> {
+    let mut random = Random::new(5);
     let mut pending = BinaryHeap::<Reverse<(Duration, Duration, bool)>>::new();
     let times = (0..24_000).map(|request| MS * 5 * request);
     Vec::from_iter(times.map(|now| {
@@ -122,18 +134,62 @@ fn timeouts_around(outage: std::ops::Range<Duration>) -> Vec<(Duration, Duration
             if is_answered { timeout.answered(took) } else { timeout.timed_out(took) }
         }
         let (wait, response) = (timeout.current(), random.response());
-        let is_answered = response <= wait && !outage.contains(&now);
-        let took = if is_answered { response } else { wait };
+        let (took, is_answered) = match (outage.contains(&now), fate) {
+            (true, Fate::AnsweredLate) => (outage.end - now + response, true),
+            (false, _) if response <= wait => (response, true),
+            _ => (wait, false),
+        };
         pending.push(Reverse((now + took, took, is_answered)));
         (now, wait)
     }))
+}
+
+/// The timeout 50 responses after an outage, as a multiple of the one before it.
+fn growth_by_outage(timeout: RequestTimeout, seconds: u64, fate: Fate) -> f64 {
+    let outage = Duration::from_secs(60)..Duration::from_secs(60 + seconds);
+    let timeouts = timeouts_around(timeout, &outage, fate);
+    let at = |time| timeouts.iter().find(|(at, _)| *at >= time).unwrap().1;
+    // A response takes about 20 ms.
+    at(outage.end + MS * 20 + MS * 5 * 50).div_duration_f64(at(outage.start))
+}
+
+#[test]
+fn an_outage_is_forgotten_within_fifty_responses() {
+    for threshold in [2.0, 3.0] {
+        for (seconds, fate) in [1, 3, 9]
+            .map(|it| (it, Fate::AnsweredLate))
+            .into_iter()
+            .chain([1, 3, 30].map(|it| (it, Fate::Lost)))
+        {
+            let growth = growth_by_outage(new(threshold), seconds, fate);
+            assert!(growth <= 2.5, "{threshold}, {seconds} s, {fate:?}: {growth}");
+        }
+    }
+}
+
+#[test]
+fn an_outage_is_forgotten_after_the_service_has_become_slower_for_good() {
+    let (mut random, mut timeout) = (Random::new(7), new(2.0));
+    send(&mut timeout, 5_000, || Some(random.response() / 5));
+    let growth = growth_by_outage(timeout, 3, Fate::AnsweredLate);
+    assert!(growth <= 2.5, "{growth}");
+}
+
+#[test]
+fn the_timeout_falls_after_a_period_in_which_some_requests_were_slow() {
+    let (mut random, mut timeout) = (Random::new(8), new(3.0));
+    let before = send(&mut timeout, 20_000, || Some(random.response())).median_timeout;
+    let mixed = || Some(random.response() * if random.0.random_bool(0.2) { 20 } else { 1 });
+    send(&mut timeout, 2_000, mixed);
+    send(&mut timeout, 6_000, || Some(random.response()));
+    assert!(timeout.current() < before * 3, "{before:?}, then {:?}", timeout.current());
 }
 
 #[test]
 fn after_an_outage_with_concurrent_requests_the_timeout_is_short_again_within_two_seconds() {
     for seconds in [1, 5, 30] {
         let outage = MS * 60_000..MS * 1_000 * (60 + seconds);
-        let timeouts = timeouts_around(outage.clone());
+        let timeouts = timeouts_around(new(3.0), &outage, Fate::Lost);
         let after = timeouts.iter().filter(|(at, _)| *at >= outage.end + MS * 2_000);
         let longest = after.map(|(_, wait)| *wait).max().unwrap();
         assert!(longest < MS * 250, "{seconds} s: {longest:?}");
@@ -142,7 +198,7 @@ fn after_an_outage_with_concurrent_requests_the_timeout_is_short_again_within_tw
 
 #[test]
 fn an_upstream_that_is_down_at_the_start_does_not_count_as_lossy() {
-    let timeouts = timeouts_around(Duration::ZERO..MS * 30_000);
+    let timeouts = timeouts_around(new(3.0), &(Duration::ZERO..MS * 30_000), Fate::Lost);
     let longest = timeouts[20_000..].iter().map(|(_, wait)| *wait).max().unwrap();
     assert!(longest < MS * 250, "{longest:?}");
 }
