@@ -134,6 +134,17 @@ pub enum Fault {
         /// What was read instead, such as "3 losses".
         read: String,
     },
+    /// A row of a log of requests that cannot be placed in time.
+    #[error(
+        "this request has no time, or its response is earlier than it; name the columns, as in \
+         --columns sent=START,rtt_ms=ELAPSED"
+    )]
+    NoRequest,
+    /// A log of requests without any response time.
+    #[error(
+        "no request has a response time; name its column, as in --columns sent=START,rtt_ms=ELAPSED"
+    )]
+    NoResponseTimes,
     /// A file that cannot be replayed as the log of a server.
     #[error("{why}; a log of clients needs a time of arrival and a client in each row or line")]
     NoClients {

@@ -10,6 +10,7 @@ use crate::error::{ParseError, TraceError};
 use crate::hints::Hints;
 use crate::readable::{losses, printable};
 use crate::records::Contents;
+use crate::requests::{self, Request};
 use crate::text::{FILE_MIB_MAX, check_size};
 use crate::trace::{Recording, Trace};
 use crate::{formats, reading, series};
@@ -116,6 +117,17 @@ pub fn read(path: &Path, hints: &Hints) -> Result<(Trace, String), TraceError> {
 /// As [`read`].
 pub fn file(path: &Path) -> Result<Trace, TraceError> {
     read(path, &Hints::default()).map(|(trace, _)| trace)
+}
+
+/// Reads a log of requests. There is at least one, and they are in the order of sending.
+///
+/// # Errors
+///
+/// As [`recordings`], and if the file has no times or no response times.
+pub fn requests(path: &Path, hints: &Hints) -> Result<Vec<Request>, TraceError> {
+    contents(path, hints)
+        .and_then(|contents| requests::in_order(&contents))
+        .map_err(|error| in_file(error, path))
 }
 
 /// Like [`file()`], for a file that is built into a program.
