@@ -18,5 +18,6 @@ mod peer_set;
 mod probing;
 mod request_timeout;
 mod settings;
+mod upstream_set;
 mod usual_gap;
 mod watching;

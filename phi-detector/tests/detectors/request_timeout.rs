@@ -1,7 +1,5 @@
 //! Timeouts that adapt to response times.
 
-mod balancer;
-
 use phi_detector::RequestTimeout;
 use proptest::prelude::*;
 use proptest::test_runner::RngSeed;

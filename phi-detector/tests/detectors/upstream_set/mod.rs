@@ -1,0 +1,211 @@
+//! Calls to a set of upstreams, on paused time. The benchmark `hedging` tests its targets.
+
+#[cfg(unix)]
+mod processes;
+
+use phi_detector::{NoUpstream, UpstreamSet};
+use std::cell::{Cell, RefCell};
+use std::time::Duration;
+use tokio::task::JoinSet;
+use tokio::time::{Instant, sleep, timeout};
+
+const MS: Duration = Duration::from_millis(1);
+const USUAL: Duration = Duration::from_millis(20);
+const HUNG: Duration = Duration::from_hours(1);
+
+/// A client that responds with a status after a time.
+#[derive(Debug, Clone, Copy, PartialEq)]
+struct Client {
+    name: char,
+    takes: Duration,
+    status: u16,
+}
+
+impl Client {
+    async fn fetch(self) -> Self {
+        sleep(self.takes).await;
+        self
+    }
+
+    fn is_unavailable(&self) -> bool {
+        self.status >= 500
+    }
+}
+
+fn upstream(name: char, takes: Duration, status: u16) -> (char, Client) {
+    (name, Client { name, takes, status })
+}
+
+fn healthy(name: char) -> (char, Client) {
+    upstream(name, USUAL, 200)
+}
+
+type Set = UpstreamSet<char, Client>;
+
+/// What became of calls that were made one after another.
+#[derive(Debug, Default)]
+struct Outcome {
+    sent: Vec<char>,
+    failed: usize,
+    slowest: Duration,
+}
+
+impl Outcome {
+    fn sent_to(&self, name: char) -> usize {
+        self.sent.iter().filter(|it| **it == name).count()
+    }
+}
+
+async fn call(set: &Set, calls: usize, pause: Duration) -> Outcome {
+    let mut outcome = Outcome::default();
+    for _ in 0..calls {
+        let send = |client: Client| {
+            outcome.sent.push(client.name);
+            client.fetch()
+        };
+        let began = Instant::now();
+        let response = set.call_hedged(send, Client::is_unavailable).await.unwrap();
+        outcome.failed += usize::from(response.is_unavailable());
+        outcome.slowest = outcome.slowest.max(began.elapsed());
+        sleep(pause).await;
+    }
+    outcome
+}
+
+async fn warm(names: &str) -> Set {
+    let set = UpstreamSet::new(names.chars().map(healthy)).with_seed(1);
+    call(&set, 1_000, Duration::ZERO).await;
+    set
+}
+
+#[tokio::test(start_paused = true)]
+async fn an_empty_set_fails_at_once() {
+    let (set, began) = (Set::new([]), Instant::now());
+    assert_eq!(set.call_hedged(Client::fetch, Client::is_unavailable).await, Err(NoUpstream));
+    set.set([healthy('a')]);
+    set.set([]);
+    assert_eq!(set.call_hedged(Client::fetch, Client::is_unavailable).await, Err(NoUpstream));
+    assert_eq!(began.elapsed(), Duration::ZERO);
+}
+
+#[tokio::test(start_paused = true)]
+async fn a_bad_upstream_gets_only_trials_and_the_others_share_its_calls() {
+    for (takes, status) in [(HUNG, 200), (MS, 503), (USUAL * 25, 200)] {
+        for pause in [Duration::ZERO, Duration::from_secs(15)] {
+            let set = warm("abc").await;
+            set.set([upstream('a', takes, status), healthy('b'), healthy('c')]);
+            let outcome = call(&set, 2_000, pause).await;
+            assert_eq!(outcome.failed, 0);
+            assert!((2..10).contains(&outcome.sent_to('a')), "{}", outcome.sent_to('a'));
+            assert!((900..1_100).contains(&outcome.sent_to('b')), "{}", outcome.sent_to('b'));
+            assert!(outcome.slowest < USUAL * 3, "one delay and one response: {outcome:?}");
+        }
+    }
+}
+
+#[tokio::test(start_paused = true)]
+async fn a_result_that_the_predicate_accepts_is_not_repeated() {
+    let set = Set::new(['a', 'b'].map(|name| upstream(name, USUAL, 404)));
+    assert_eq!(call(&set, 100, Duration::ZERO).await.sent.len(), 100);
+}
+
+#[tokio::test(start_paused = true)]
+async fn if_all_fail_the_last_failure_is_returned_and_repeats_stay_within_the_budget() {
+    for names in ["a", "abc"] {
+        let set = Set::new(names.chars().map(|name| upstream(name, MS, 503))).with_seed(1);
+        let outcome = call(&set, 2_000, Duration::ZERO).await;
+        assert_eq!(outcome.failed, 2_000);
+        assert!(outcome.sent.len() <= 2_000 + 200 + 50, "{}", outcome.sent.len());
+    }
+}
+
+#[tokio::test(start_paused = true)]
+async fn a_trial_needs_no_budget() {
+    let set = Set::new(['a', 'b'].map(|name| upstream(name, MS, 503))).with_seed(1);
+    call(&set, 200, Duration::ZERO).await;
+    // Nine in ten of the upstreams hang, so their trials would exceed the budget.
+    let hung = ('c'..='z').map(|name| upstream(name, HUNG, 200));
+    set.set([healthy('a'), healthy('b')].into_iter().chain(hung));
+    timeout(HUNG / 2, async {
+        for _ in 0..300 {
+            _ = timeout(USUAL * 50, call(&set, 1, Duration::ZERO)).await;
+        }
+    })
+    .await
+    .unwrap();
+    let outcome = call(&set, 2_000, Duration::ZERO).await;
+    assert!(outcome.sent.len() > 2_020 && outcome.slowest < USUAL * 3, "{:?}", outcome.slowest);
+}
+
+#[tokio::test(start_paused = true)]
+async fn a_known_key_gets_its_new_client_and_a_suspect_soon_has_a_trial() {
+    let set = warm("abc").await;
+    set.set([upstream('a', HUNG, 200), healthy('b'), healthy('c')]);
+    call(&set, 5_000, Duration::ZERO).await;
+    set.set([healthy('c'), upstream('a', MS, 503), healthy('b'), healthy('a')]);
+    assert!(call(&set, 20, Duration::ZERO).await.sent_to('a') > 0);
+    let outcome = call(&set, 900, Duration::ZERO).await;
+    assert!(outcome.sent_to('a') > 250 && outcome.sent.len() == 900, "{}", outcome.sent_to('a'));
+}
+
+#[tokio::test(start_paused = true)]
+async fn a_dropped_call_is_held_against_no_upstream() {
+    let set = warm("abc").await;
+    for _ in 0..100 {
+        assert!(timeout(MS, call(&set, 1, Duration::ZERO)).await.is_err());
+    }
+    let outcome = call(&set, 300, Duration::ZERO).await;
+    assert!("abc".chars().all(|name| outcome.sent_to(name) > 70), "{outcome:?}");
+}
+
+#[tokio::test(start_paused = true)]
+async fn a_waiting_call_moves_to_the_upstreams_of_a_new_list() {
+    let set = Set::new([upstream('a', HUNG, 200)]).with_delays(MS..=USUAL * 5).unwrap();
+    let replace = async {
+        sleep(USUAL).await;
+        set.set([healthy('b')]);
+    };
+    let (outcome, ()) = tokio::join!(call(&set, 1, Duration::ZERO), replace);
+    assert_eq!((outcome.sent, outcome.slowest), (vec!['a', 'b'], USUAL * 6));
+}
+
+#[tokio::test(start_paused = true)]
+async fn the_calls_that_wait_at_a_failing_upstream_are_repeated_beyond_the_budget() {
+    for (takes, status) in [(HUNG, 200), (USUAL / 2, 503)] {
+        let set = warm("ab").await;
+        set.set([upstream('a', takes, status), healthy('b')]);
+        let mut calls = JoinSet::new();
+        for _ in 0..1_000 {
+            let set = set.clone();
+            calls.spawn(async move { call(&set, 1, Duration::ZERO).await });
+        }
+        for outcome in calls.join_all().await {
+            assert!(outcome.failed == 0 && outcome.slowest < USUAL * 3, "{outcome:?}");
+        }
+    }
+}
+
+#[tokio::test(start_paused = true)]
+async fn the_losers_are_dropped_with_the_call_and_send_may_use_the_set() {
+    struct Guard<'a>(&'a Cell<u32>);
+    impl Drop for Guard<'_> {
+        fn drop(&mut self) {
+            self.0.set(self.0.get() + 1);
+        }
+    }
+    let (set, dropped) = (Set::new([upstream('a', HUNG, 200)]), Cell::new(0));
+    let next = RefCell::new(vec![healthy('c'), upstream('b', HUNG, 200)]);
+    let send = |client: Client| {
+        set.set(next.borrow_mut().pop());
+        let guard = Guard(&dropped);
+        async move { (client.fetch().await, guard).0 }
+    };
+    let response = set.call_hedged(send, Client::is_unavailable).await.unwrap();
+    assert_eq!((response.name, dropped.get()), ('c', 3));
+}
+
+#[test]
+fn a_range_of_delays_is_checked() {
+    let error = Set::new([]).with_delays(HUNG..=MS).unwrap_err().to_string();
+    assert!(error.starts_with("`shortest` is 3600s"), "{error}");
+}
