@@ -15,6 +15,7 @@ mod peer_set;
 mod request_timeout;
 mod sequences;
 mod subject;
+mod upstream_set;
 mod watch;
 
 use criterion::measurement::WallTime;
@@ -65,6 +66,7 @@ fn main() {
     start_and_restore(&mut criterion, &sequences[2]);
     monitor(&mut criterion);
     request_timeout::measure(&mut criterion);
+    upstream_set::measure(&mut criterion);
     peer_set::compare(&mut criterion);
     criterion.final_summary();
 }

@@ -21,6 +21,12 @@ fn request_timeouts() {
 }
 
 #[test]
+fn hedging() {
+    let table = printed_table("../../benches/results/accuracy/hedging.md");
+    publish("benches/MEASURED.md", "hedging", &table);
+}
+
+#[test]
 fn tcp_fleets() {
     let table = printed_table("../../benches/results/accuracy/tcp-fleets.md");
     publish("benches/MEASURED.md", "tcp-fleets", &table);
