@@ -45,11 +45,16 @@ impl Pool {
     /// `connect` is then called again after 100 ms. That pause doubles up to 5 s, until a service
     /// has lasted for 5 s or the member is updated.
     ///
+    /// **While the pool is empty, a balancer waits for a member**, so put a timeout around each
+    /// call, including the wait for readiness. The last member empties its own pool when it drains.
+    ///
     /// When the node stops, all services are removed, and from then on every item is the error
     /// [`Stopped`], so that every call to the balancer fails.
     ///
     /// ```
     /// use gossip::Node;
+    /// use std::time::Duration;
+    /// use tokio::time::timeout;
     /// use tower::balance::p2c::Balance;
     /// use tower::load::Constant;
     /// use tower::{ServiceExt as _, service_fn};
@@ -69,10 +74,14 @@ impl Pool {
     ///     })
     /// });
     /// let balancer = Balance::new(Constant::new(backends, 0));
-    /// assert_eq!(balancer.oneshot("/users").await?, "http://10.0.0.1:8080/users");
+    /// let response = timeout(Duration::from_secs(5), balancer.oneshot("/users")).await??;
+    /// assert_eq!(response, "http://10.0.0.1:8080/users");
     /// # Ok(())
     /// # }
     /// ```
+    ///
+    /// A tonic client also needs `map_err` and `BoxCloneSyncService` around the balancer, as
+    /// `examples/tonic` in the repository shows.
     ///
     /// # Panics
     ///

@@ -105,3 +105,25 @@ mod cache {
         Ok(())
     }
 }
+
+mod shut_down {
+    use gossip::testing::{Network, Outcome};
+
+    include!("shut_down.rs");
+
+    #[test]
+    fn the_guide_shows_it() {
+        let guide = include_str!("../../../../docs/how-to/route-work.md");
+        assert!(guide.contains(include_str!("shut_down.rs")));
+    }
+
+    #[tokio::test(start_paused = true)]
+    async fn the_last_replica_stops_although_a_request_waits_for_its_empty_pool() -> Outcome {
+        let network = Network::new(1);
+        let nodes = network.start_cluster_without_voters(1).await?;
+        let pool = nodes[0].pool().build().await?;
+        let request = async { _ = pool.wait_for(|members| !members.is_empty()).await };
+        tokio::time::timeout(Duration::from_secs(60), shut_down(&nodes[0], request)).await??;
+        Ok(())
+    }
+}
