@@ -3,8 +3,9 @@
 //! A gap votes with its length, but with at most a second. So a burst or a backlog, which is many
 //! gaps in little time, has little weight. So does an outage, which is much time in one gap.
 //!
-//! A candidate falls only to a majority of longer gaps, or to one of shorter gaps. So it also lasts
-//! if the peer is so irregular that few gaps are alike.
+//! A candidate falls only to much longer gaps, or to much shorter ones, and the two do not add up.
+//! So it also lasts if the peer is so irregular that few gaps are alike. In both contests the
+//! shorter side counts half, because short gaps may be other traffic between the heartbeats.
 
 use super::range::{CHANGE_FACTOR, compare, within_range};
 use core::time::Duration;
@@ -19,9 +20,9 @@ const LEAD_MAX: i32 = 250 * VOTE;
 /// A gap counts as longer or shorter than the candidate if they differ by more than this factor.
 const AGREEMENT_FACTOR: u64 = 2;
 /// A candidate becomes the estimate once it has lasted for this many gaps, and its two leads add up
-/// to this. While short gaps overturn a new candidate, the sum stays below three votes.
+/// to this. While short gaps overturn a new candidate, the sum stays at or below two votes.
 const GAPS_TO_WIN: u8 = 16;
-const LEADS_TO_WIN: i32 = 4 * VOTE;
+const LEADS_TO_WIN: i32 = 3 * VOTE;
 
 #[derive(Debug, Clone, Copy)]
 #[repr(Rust, packed(4))] // Padding would make every detector 8 bytes larger.
@@ -105,7 +106,7 @@ impl Candidate {
         if side.is_gt() {
             self.lead_over_longer -= vote;
         } else {
-            self.lead_over_longer = LEAD_MAX.min(self.lead_over_longer + vote);
+            self.lead_over_longer = LEAD_MAX.min(self.lead_over_longer + vote / 2);
         }
         if !side.is_lt() {
             self.lead_over_shorter = LEAD_MAX.min(self.lead_over_shorter + vote);
@@ -114,7 +115,6 @@ impl Candidate {
             // gaps. Only those of a backlog, which are far below a millisecond, still count little.
             self.lead_over_shorter -= vote_of(gap_ns.saturating_mul(1_000)) / 2;
         } else {
-            // Short gaps may be other traffic between the heartbeats, so they count half.
             self.lead_over_shorter -= vote / 2;
         }
         self.gaps_to_win = self.gaps_to_win.saturating_sub(1);

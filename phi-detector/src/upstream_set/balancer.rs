@@ -115,10 +115,14 @@ impl<K: Eq + Hash, C: Clone> Balancer<K, C> {
     /// Repeats a call, if the budget allows. The upstream that has responded last is the least
     /// likely to share the fate of the earlier ones.
     pub(super) fn next_attempt(&mut self, earlier: &mut [Attempt]) -> Option<(Attempt, C)> {
-        let (place, upstream) = self.upstreams.iter().enumerate().max_by_key(|(_, upstream)| {
-            let is_tried = earlier.iter().any(|it| Ticket::ptr_eq(&it.ticket, upstream.ticket()));
-            (!is_tried, !upstream.is_suspected(), upstream.responded_at())
-        })?;
+        let is_tried = |upstream: &Upstream| {
+            earlier.iter().any(|attempt| Ticket::ptr_eq(&attempt.ticket, upstream.ticket()))
+        };
+        // An only upstream gets a second attempt, but the third waits for a new one.
+        let candidates = self.upstreams.iter().enumerate();
+        let (place, upstream) = candidates
+            .filter(|(_, upstream)| earlier.len() == 1 || !is_tried(upstream))
+            .max_by_key(|(_, it)| (!is_tried(it), !it.is_suspected(), it.responded_at()))?;
         // A suspect gets no new calls, so those that it has stranded cannot add a lasting load. But
         // each has only this chance, or a long outage would flood the first upstream that returns.
         let is_stranded = earlier.last_mut().is_some_and(|it| core::mem::take(&mut it.is_stranded));
@@ -144,6 +148,15 @@ impl<K: Eq + Hash, C: Clone> Balancer<K, C> {
     pub(super) fn record_overdue(&mut self, attempts: &mut [Attempt]) {
         for attempt in attempts.iter_mut().filter(|attempt| !attempt.is_blamed) {
             self.blame(attempt, false);
+        }
+    }
+
+    /// Records that the caller has dropped a call.
+    pub(super) fn record_abandoned(&mut self, attempts: &[Attempt]) {
+        for attempt in attempts.iter().filter(|attempt| !attempt.is_blamed) {
+            if let Some(upstream) = self.upstream_of(attempt) {
+                upstream.record_abandoned(attempt.sent.elapsed());
+            }
         }
     }
 

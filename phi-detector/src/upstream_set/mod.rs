@@ -10,7 +10,7 @@ mod delay;
 mod upstream;
 
 use crate::ConfigError;
-use balancer::Balancer;
+use balancer::{Attempt, Balancer};
 use core::future::poll_fn;
 use core::hash::{BuildHasher as _, Hash};
 use core::ops::RangeInclusive;
@@ -61,8 +61,9 @@ const ATTEMPTS_MAX: usize = 3;
 /// overload upstreams that are all slow.
 ///
 /// An upstream that has failed a call, or has been silent for a hedging delay, is *suspected* until
-/// it next responds. It gets only a trial call now and then, unless all are suspected. A call that
-/// leaves a silent or suspected upstream needs no budget, so a trial costs at most one hedging delay.
+/// it next responds. Unless all are suspected, it gets only trials, 16 to 4,096 calls apart. A call
+/// that leaves a silent or suspected upstream needs no budget, so a trial costs at most one hedging
+/// delay.
 ///
 /// The set starts no task. It needs tokio's timers, and works on paused time.
 pub struct UpstreamSet<K, C> {
@@ -80,9 +81,10 @@ impl<K: Eq + Hash, C: Clone> UpstreamSet<K, C> {
 
     /// Sets the shortest and the longest hedging delay. The default is 5 ms to 10 s.
     ///
-    /// Keep the longest well below the deadline of your calls. Raise the shortest if opening a
-    /// connection takes longer than a slow response. Otherwise an upstream without a connection
-    /// loses every race, and its attempt is dropped before it has one.
+    /// Until the first response, the delay is 1 s or the longest one, so keep that well below the
+    /// deadline of your calls. Raise the shortest if opening a connection takes longer than a slow
+    /// response. Otherwise an upstream without a connection loses every race, and its attempt is
+    /// dropped before it has one.
     ///
     /// # Errors
     ///
@@ -110,7 +112,7 @@ impl<K: Eq + Hash, C: Clone> UpstreamSet<K, C> {
 
     /// Calls `send` with the client of one upstream, and again with another if that attempt fails
     /// or is slow. It does so at most three times, and returns the first good result or else the
-    /// last failure. The other attempts are dropped.
+    /// last failure. The other attempts are dropped. A set with one upstream may call that twice.
     ///
     /// `is_unavailable` picks the results that another upstream could improve on, such as a refused
     /// connection or an HTTP status of 5xx. `Result::is_err` is seldom right: many clients return a
@@ -124,7 +126,8 @@ impl<K: Eq + Hash, C: Clone> UpstreamSet<K, C> {
     ///
     /// # Cancel safety
     ///
-    /// You can drop the call at any time. That drops its attempts, and is held against no upstream.
+    /// You can drop the call at any time. That drops its attempts. It counts against an upstream
+    /// only if that has taken longer than usual.
     pub async fn call_hedged<F: Future>(
         &self,
         mut send: impl FnMut(C) -> F,
@@ -132,23 +135,25 @@ impl<K: Eq + Hash, C: Clone> UpstreamSet<K, C> {
     ) -> Result<F::Output, NoUpstream> {
         let (attempt, client) = self.lock().first_attempt().ok_or(NoUpstream)?;
         let mut wait = attempt.delay();
-        let (mut attempts, mut requests) = (Vec::from([attempt]), Vec::new());
-        requests.push(Some(Box::pin(send(client))));
+        let mut call = Call { set: self, attempts: Vec::from([attempt]) };
+        let attempts = &mut call.attempts;
+        let mut requests = Vec::from([Some(Box::pin(send(client)))]);
         loop {
             let mut failure = None;
             match timeout(wait, poll_fn(|cx| poll_any(&mut requests, cx))).await {
                 Ok((at, result)) if !is_unavailable(&result) => {
                     self.lock().record_response(&attempts[at]);
+                    attempts.clear();
                     return Ok(result);
                 }
                 Ok((at, result)) => {
                     self.lock().record_failure(&mut attempts[at]);
                     failure = Some(result);
                 }
-                Err(_) => self.lock().record_overdue(&mut attempts),
+                Err(_) => self.lock().record_overdue(attempts),
             }
             let may_repeat = attempts.len() < ATTEMPTS_MAX;
-            let next = if may_repeat { self.lock().next_attempt(&mut attempts) } else { None };
+            let next = if may_repeat { self.lock().next_attempt(attempts) } else { None };
             if let Some((attempt, client)) = next {
                 wait = attempt.delay();
                 attempts.push(attempt);
@@ -165,6 +170,20 @@ impl<K: Eq + Hash, C: Clone> UpstreamSet<K, C> {
     fn lock(&self) -> MutexGuard<'_, Balancer<K, C>> {
         // Only a key's or a client's own code can panic under the lock.
         self.balancer.lock().unwrap_or_else(PoisonError::into_inner)
+    }
+}
+
+/// The attempts of a call that has no good result yet.
+struct Call<'a, K: Eq + Hash, C: Clone> {
+    set: &'a UpstreamSet<K, C>,
+    attempts: Vec<Attempt>,
+}
+
+impl<K: Eq + Hash, C: Clone> Drop for Call<'_, K, C> {
+    fn drop(&mut self) {
+        if !self.attempts.is_empty() {
+            self.set.lock().record_abandoned(&self.attempts);
+        }
     }
 }
 

@@ -15,7 +15,7 @@ const SMOOTHING: f64 = 0.1;
 const IDLE_DECAY: f64 = 0.99;
 
 /// Identifies an upstream. Each attempt holds a clone until it ends, so the clones count the
-/// waiting requests, and a dropped call needs no cleaning up.
+/// waiting requests.
 pub(super) type Ticket = Arc<()>;
 
 #[derive(Clone)]
@@ -75,6 +75,14 @@ impl Upstream {
     pub(super) fn record_latency(&mut self, elapsed: Duration) {
         let weight = if self.responded_at.is_some() { SMOOTHING } else { 1.0 };
         self.latency += weight * (elapsed.as_secs_f64() - self.latency);
+    }
+
+    /// Records that a caller gave up after this wait. If all callers do so before the hedging delay,
+    /// nothing else shows that the upstream hangs.
+    pub(super) fn record_abandoned(&mut self, waited: Duration) {
+        if waited.as_secs_f64() > self.latency {
+            self.latency = 2.0 * waited.as_secs_f64();
+        }
     }
 
     /// Suspects the upstream at the call with this number, with trials from the shortest gap on.

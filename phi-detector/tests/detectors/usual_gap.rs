@@ -69,13 +69,17 @@ fn a_backlog_does_not_shorten_the_timeout() {
 #[test]
 fn the_end_of_a_busy_minute_is_no_suspicion() {
     let mut random = Xoshiro256PlusPlus::seed_from_u64(1);
-    let mut gaps = Vec::new();
-    for _ in 0..15 {
-        gaps.extend([MS * 100; 600]);
-        gaps.extend((0..12_000).map(|_| MS.mul_f64(10.0 * random.random::<f64>())));
+    let busy = Vec::from_iter((0..12_000).map(|_| MS.mul_f64(10.0 * random.random::<f64>())));
+    for (interval, heartbeats) in [(MS * 100, 600), (SECOND, 60)] {
+        let idle = vec![interval; heartbeats];
+        let suspicions = |first: &[Duration], second: &[Duration], cycles| {
+            play([first, second].concat().repeat(cycles)).suspicions
+        };
+        assert_eq!(suspicions(&idle, &busy, 15), 0, "{interval:?}");
+        // A peer that is busy from the start has not shown its interval yet. Half of its first idle
+        // minute outvotes the busy one, so the interval has a lasting lead after the second.
+        assert_eq!(suspicions(&busy, &idle, 15), suspicions(&busy, &idle, 2), "{interval:?}");
     }
-    let outcome = play(gaps);
-    assert_eq!((outcome.suspicions, outcome.timeout), (0, MS * 250));
 }
 
 #[test]

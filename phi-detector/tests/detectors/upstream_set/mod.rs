@@ -123,7 +123,7 @@ async fn if_all_fail_the_last_failure_is_returned_and_repeats_stay_within_the_bu
 async fn a_trial_needs_no_budget() {
     let set = Set::new(['a', 'b'].map(|name| upstream(name, MS, 503))).with_seed(1);
     call(&set, 200, Duration::ZERO).await;
-    // Nine in ten of the upstreams hang, so their trials would exceed the budget.
+    // The failures have spent the budget, and most upstreams now hang.
     let hung = ('c'..='z').map(|name| upstream(name, HUNG, 200));
     set.set([healthy('a'), healthy('b')].into_iter().chain(hung));
     timeout(HUNG / 2, async {
@@ -149,13 +149,37 @@ async fn a_known_key_gets_its_new_client_and_a_suspect_soon_has_a_trial() {
 }
 
 #[tokio::test(start_paused = true)]
-async fn a_dropped_call_is_held_against_no_upstream() {
+async fn a_call_that_is_dropped_early_is_held_against_no_upstream() {
     let set = warm("abc").await;
     for _ in 0..100 {
         assert!(timeout(MS, call(&set, 1, Duration::ZERO)).await.is_err());
     }
     let outcome = call(&set, 300, Duration::ZERO).await;
     assert!("abc".chars().all(|name| outcome.sent_to(name) > 70), "{outcome:?}");
+}
+
+#[tokio::test(start_paused = true)]
+async fn a_hung_upstream_is_avoided_although_the_callers_give_up_before_the_delay() {
+    let set = warm("abc").await.with_delays(USUAL * 2..=HUNG).unwrap();
+    set.set([upstream('a', HUNG, 200), healthy('b'), healthy('c')]);
+    let mut failed = 0;
+    for _ in 0..1_000 {
+        failed += u32::from(timeout(USUAL * 3 / 2, call(&set, 1, Duration::ZERO)).await.is_err());
+    }
+    assert!(failed < 30, "{failed}");
+}
+
+#[tokio::test(start_paused = true)]
+async fn a_call_to_an_only_upstream_keeps_an_attempt_for_its_replacement() {
+    let set = warm("a").await;
+    set.set([upstream('a', HUNG, 200)]);
+    let replace = async {
+        sleep(USUAL * 50).await;
+        set.set([healthy('b')]);
+    };
+    let (outcome, ()) = tokio::join!(call(&set, 1, Duration::ZERO), replace);
+    assert_eq!(outcome.sent, ['a', 'a', 'b']);
+    assert!(outcome.slowest < USUAL * 110, "{outcome:?}");
 }
 
 #[tokio::test(start_paused = true)]
