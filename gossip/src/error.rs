@@ -38,7 +38,7 @@ pub use crate::driver::error::{KeyFileError, StartError, StopReason, Stopped, St
 #[cfg(feature = "tokio")]
 pub use crate::driver::handover::HandoverError;
 #[cfg(feature = "tokio")]
-pub use crate::handle::NodeError;
+pub use crate::handle::{FlushError, NodeError};
 pub use crate::input_error::{
     BroadcastError, CommandError, ConfigError, IdError, MetadataError, SetError,
 };

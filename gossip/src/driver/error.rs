@@ -381,17 +381,9 @@ impl StorageError {
 }
 
 /// The node has stopped. A call returns this only after the node's last write to disk has finished.
-///
-/// The exception is [`StopReason::PeersLost`], with which only a flush has stopped.
 #[derive(Clone, thiserror::Error)]
-#[error("the {} has stopped: {}", self.subject(), self.0)]
+#[error("the node has stopped: {0}")]
 pub struct Stopped(pub StopReason);
-
-impl Stopped {
-    fn subject(&self) -> &'static str {
-        if matches!(self.0, StopReason::PeersLost) { "flush" } else { "node" }
-    }
-}
 
 /// Why a node stopped.
 #[derive(Debug, Clone, thiserror::Error)]
@@ -453,13 +445,6 @@ pub enum StopReason {
     /// The node's task ended without giving a reason: its runtime was shut down, or it panicked.
     #[error("its task is gone: the runtime was shut down, or it panicked")]
     Lost,
-    /// Only from [`State::flush`](crate::state::State::flush), and **the node keeps running**: its
-    /// last peers were lost without leaving, so no copy of its state is confirmed.
-    #[error(
-        "this node's last peers were lost without leaving, so no copy of its state is confirmed: \
-         flush again once a member has joined"
-    )]
-    PeersLost,
 }
 
 shown_as_messages!(StartError, KeyFileError, StorageError, Stopped);

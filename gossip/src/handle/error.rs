@@ -87,7 +87,22 @@ pub enum NodeError {
     Stopped(#[from] Stopped),
 }
 
-shown_as_messages!(NodeError);
+/// Why [`State::flush`](crate::state::State::flush) could not confirm a copy of the node's state.
+#[derive(Clone, thiserror::Error)]
+pub enum FlushError {
+    /// The node's last peers were declared dead or forgotten, or have been unreachable for
+    /// [`forget_after`](crate::ConfigBuilder::forget_after). It keeps running, and keeps its state.
+    #[error(
+        "this node's last peers were lost without leaving, so no copy of its state is confirmed: \
+         flush again once a member has joined"
+    )]
+    PeersLost,
+    /// The node has stopped.
+    #[error(transparent)]
+    Stopped(#[from] Stopped),
+}
+
+shown_as_messages!(NodeError, FlushError);
 
 impl From<SetError> for NodeError {
     fn from(error: SetError) -> Self {

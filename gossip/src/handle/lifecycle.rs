@@ -1,7 +1,6 @@
 //! Waiting for a node to join, and stopping it.
 
 use super::{Builder, Node};
-use crate::Incarnation;
 use crate::driver::Command;
 use crate::driver::contact::MemberContact;
 use crate::error::{StopReason, Stopped};
@@ -30,7 +29,7 @@ impl Node {
     /// and a node without seeds is ready at once.
     ///
     /// Any other node waits forever if no seed replies, so use a timeout. The call covers only the
-    /// first incarnation: after a rejoin ([`rejoined`](Self::rejoined)) it returns at once, whereas
+    /// first incarnation: after a rejoin it returns at once, whereas
     /// [`Event::Ready`](crate::Event::Ready) is emitted in every incarnation.
     pub async fn ready(&self) -> Result<(), Stopped> {
         let mut status = self.shared.status.clone();
@@ -47,23 +46,6 @@ impl Node {
     /// becomes true when that node meets another member or is in quorum, and then stays true.
     pub fn has_joined(&self) -> bool {
         self.shared.status.borrow().contact == MemberContact::Joined
-    }
-
-    /// Waits until this node's incarnation is higher than `before`, and returns it.
-    ///
-    /// The node starts a new incarnation by itself when other nodes know a higher one than its own,
-    /// or when it has been declared dead
-    /// ([`OnEviction::Return`](crate::voters::OnEviction::Return)).
-    pub async fn rejoined(&self, before: Incarnation) -> Result<Incarnation, Stopped> {
-        let mut status = self.shared.status.clone();
-        if let Ok(status) =
-            status.wait_for(|s| s.stopped.is_some() || s.incarnation > Some(before)).await
-            && status.stopped.is_none()
-            && let Some(incarnation) = status.incarnation
-        {
-            return Ok(incarnation);
-        }
-        Err(self.why_stopped())
     }
 
     /// Leaves the cluster gracefully and stops the node, so that the other nodes do not suspect it.

@@ -60,7 +60,7 @@ pub use clock::Clock;
 pub use diagnostics::HeldOpinion;
 #[cfg(feature = "tower")]
 pub use discover::{Discover, Endpoint};
-pub use error::NodeError;
+pub use error::{FlushError, NodeError};
 pub use events::Events;
 pub use lease::{Expired, HolderWatch, Lease, Permit};
 pub use lifecycle::LeaveOutcome;

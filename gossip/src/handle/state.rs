@@ -4,12 +4,12 @@ use std::time::Duration;
 
 use tokio::sync::watch;
 
-use super::{Node, NodeError};
+use super::{FlushError, Node, NodeError};
 use crate::NodeId;
 use crate::core::pool;
 use crate::core::state::{Batch, Change, Cursor, FlushOutcome, MemberState, Snapshot, Stats};
 use crate::driver::Command;
-use crate::driver::error::{StopReason, Stopped};
+use crate::driver::error::Stopped;
 use crate::driver::state_feed::Published;
 
 /// # State and broadcasts
@@ -148,13 +148,12 @@ impl State {
     ///
     /// # Errors
     ///
-    /// [`StopReason::PeersLost`] once the node's last peers are declared dead or forgotten, or have
-    /// been unreachable for [`forget_after`](crate::ConfigBuilder::forget_after). The node then
-    /// keeps running, and keeps its state. Any other reason means that it has stopped.
-    pub async fn flush(&self) -> Result<(), Stopped> {
+    /// [`FlushError::PeersLost`] if no peer is left to take a copy, in which case the node keeps
+    /// running, and [`FlushError::Stopped`] if the node has stopped.
+    pub async fn flush(&self) -> Result<(), FlushError> {
         match self.flush_with_outcome().await? {
             FlushOutcome::Copied | FlushOutcome::OnlyMember => Ok(()),
-            FlushOutcome::PeersLost => Err(Stopped(StopReason::PeersLost)),
+            FlushOutcome::PeersLost => Err(FlushError::PeersLost),
         }
     }
 

@@ -55,6 +55,15 @@ async fn incarnation(node: &Node) -> Incarnation {
     node.identity().await.expect("runs").incarnation
 }
 
+/// Waits for an incarnation that is higher than `before`.
+async fn rejoined(node: &Node, before: Incarnation) -> Incarnation {
+    let mut events = node.events();
+    while incarnation(node).await <= before {
+        events.next().await.expect("runs");
+    }
+    incarnation(node).await
+}
+
 #[tokio::test(start_paused = true)]
 async fn a_refusal_ends_the_incarnation_even_if_its_event_is_dropped() {
     let network = network();
@@ -63,7 +72,7 @@ async fn a_refusal_ends_the_incarnation_even_if_its_event_is_dropped() {
     let highest = before.next().next();
     let flood = std::iter::repeat_n(Refusal::Full, 16);
     refuse(&node, std::iter::once(Refusal::Incarnation { highest }).chain(flood)).await;
-    assert!(node.rejoined(before).await.expect("runs") > highest);
+    assert!(rejoined(&node, before).await > highest);
 }
 
 /// A refusal that names the node's own incarnation means eviction if the node has joined, and
@@ -85,7 +94,7 @@ async fn a_refusal_evicts_only_a_node_that_has_joined() {
         let before = incarnation(&node).await;
         let highest = if above { before.next() } else { before };
         refuse(&node, [Refusal::Incarnation { highest }]).await;
-        node.rejoined(before).await.expect("it goes on");
+        rejoined(&node, before).await;
         node.shutdown().await;
     }
 }
@@ -100,7 +109,7 @@ async fn a_new_incarnation_uses_the_current_seed_addresses() {
     let first = incarnation(&node).await;
     node.set_seeds([socket.local_addr().to_string()]).await.expect("valid");
     refuse(&node, [Refusal::Incarnation { highest: first }]).await;
-    node.rejoined(first).await.expect("runs");
+    rejoined(&node, first).await;
     let own = node.identity().await.expect("runs").instance_id();
 
     let config = Config::builder(CLUSTER).build().expect("valid");

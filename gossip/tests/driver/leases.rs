@@ -368,8 +368,10 @@ async fn a_minority_steps_down_before_the_majority_takes_over_and_returns_by_its
     assert!(moved.token() > lease.token());
     // The call to `acquire` waits through the eviction.
     let (waiter, _) = tokio::join!(nodes[2].acquire("mine"), async {
+        let mut later = nodes[2].events();
         network.heal();
-        nodes[2].rejoined(before).await.expect("runs");
+        let is_start = |event: &Event| matches!(event, Event::Started { .. }).then_some(());
+        event(&mut later, "the rejoin", is_start).await;
         let now = nodes[2].counters().await.expect("runs");
         assert!(
             now.heartbeats >= counted.heartbeats && now.sent > counted.sent,

@@ -60,7 +60,7 @@ impl Task {
         self.network.handle_rejoin(self.core.identity());
         self.leases.handle_rejoin(&mut self.core);
         self.feeds.handle_rejoin(&self.core, self.clocks.boot());
-        self.publisher.handle_rejoin(incarnation);
+        self.publisher.handle_rejoin();
         // The node may have been isolated for a long time, during which the seeds may have moved.
         self.seeds.look_up(&self.clocks);
         Ok(())

@@ -10,7 +10,7 @@ use crate::core::types::view::ClusterId;
 use crate::driver::contact::{MemberContact, VoterContact};
 use crate::driver::error::StopReason;
 use crate::driver::shared_status::SharedStatus;
-use crate::{Event, Incarnation};
+use crate::Event;
 
 /// The task's state that handles can watch.
 #[derive(Debug, Clone, Default)]
@@ -20,8 +20,6 @@ pub(crate) struct Status {
     pub(crate) contact: MemberContact,
     /// The cluster id, once known.
     pub(crate) cluster_id: Option<ClusterId>,
-    /// The current incarnation; `None` before the first.
-    pub(crate) incarnation: Option<Incarnation>,
     /// Why the task ended. By the time this is set, the socket is closed and the storage is
     /// unlocked.
     pub(crate) stopped: Option<StopReason>,
@@ -44,7 +42,6 @@ impl Publisher {
         shared_status: Arc<SharedStatus>,
         core: &Core,
     ) -> Self {
-        status.send_modify(|s| s.incarnation = Some(core.identity().incarnation));
         let voter_contact = VoterContact::at_start(core);
         shared_status.publish_voter_contact(voter_contact);
         Self { shared_status, events, status, core_revision: 0, voter_contact }
@@ -88,8 +85,7 @@ impl Publisher {
     }
 
     /// Notes that the core was replaced by that of a new incarnation.
-    pub(super) fn handle_rejoin(&mut self, incarnation: Incarnation) {
-        self.status.send_modify(|s| s.incarnation = Some(incarnation));
+    pub(super) fn handle_rejoin(&mut self) {
         // The new core counts its revisions anew, and may by chance have reached the same number as
         // the old one.
         self.core_revision = u64::MAX;

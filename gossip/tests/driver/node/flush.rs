@@ -4,7 +4,7 @@ use std::assert_matches;
 use std::net::SocketAddr;
 use std::time::Duration;
 
-use gossip::error::{StopReason, Stopped};
+use gossip::error::FlushError;
 use gossip::state::FlushOutcome;
 use gossip::testing::{Network, PORT};
 use gossip::{Builder, Event, Node};
@@ -94,10 +94,11 @@ async fn a_sole_voter_that_has_evicted_its_peer_fails_and_keeps_running() {
     network.partition(&["one"]);
     assert_eq!(write_and_flush(&one, 20 * SECOND).await, Some(FlushOutcome::PeersLost));
     let error = one.state().flush().await.expect_err("there is no copy");
-    assert_matches!(error, Stopped(StopReason::PeersLost));
-    assert!(error.to_string().starts_with("the flush has stopped: this node's last peers"));
+    assert_matches!(error, FlushError::PeersLost);
+    assert!(error.to_string().starts_with("this node's last peers were lost"));
     assert_eq!(one.members().await.expect("runs").len(), 1);
     assert!(leave_reports_loss(&one).await);
+    assert_matches!(one.state().flush().await, Err(FlushError::Stopped(_)));
 }
 
 #[tokio::test(start_paused = true)]
