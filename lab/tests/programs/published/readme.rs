@@ -1,4 +1,5 @@
-//! The README repeats figures of the other pages, from the same raw output.
+//! The README and the summary of the measurements repeat figures of other pages, from the same raw
+//! output.
 
 use crate::published::compare::Runs;
 use crate::published::manual::{line, publish, table};
@@ -23,17 +24,54 @@ fn seconds(time: f64) -> String {
     if time < 0.0995 { format!("{time:.3} s") } else { format!("{time:.2} s") }
 }
 
+/// A detector's timeout at one false suspicion in 1,000 heartbeats, in heartbeat intervals.
+fn timeout_of(detector: &str) -> String {
+    let printed = printed_table("../../benches/results/accuracy/committed/summary.md");
+    let row = printed.lines().find(|row| row.starts_with(&format!("| {detector} "))).unwrap();
+    row.split('|').nth(3).unwrap().split_whitespace().next().unwrap().to_owned()
+}
+
 #[test]
 fn headline_figures() {
+    let routing_stops = |runs: &Runs| seconds(runs.median("no work median"));
+    let killed = |system: &str| routing_stops(&Runs::of("kill", system));
+    let silent = |system: &str| {
+        let runs = Runs::of("frontier", system);
+        format!("{} at {:.1} kB/s", routing_stops(&runs), runs.median("wire mean") / 1e3)
+    };
+    let rivals = |figure: &dyn Fn(&str) -> String, settings: &str| {
+        let of = |rival| format!("{rival} {}", figure(&format!("{rival}, {settings}")));
+        ["chitchat", "foca", "memberlist"].map(of).join(", ")
+    };
+    let detectors = ["original φ", "Cassandra", "Akka", "fixed timeout"];
+    let rows = [
+        (
+            "timeout for one false suspicion in 1,000 heartbeats",
+            format!("{} intervals", timeout_of("phi-detector")),
+            detectors.map(|rival| format!("{rival} {}", timeout_of(rival))).join(", "),
+        ),
+        ("every node suspects a killed process", killed("gossip"), rivals(&killed, "tuned")),
+        (
+            "every node suspects a host without power",
+            silent("gossip"),
+            rivals(&silent, "tuned × 0.5"),
+        ),
+    ];
+    let rows = rows.map(|(what, ours, rivals)| line([what.into(), format!("**{ours}**"), rivals]));
+    publish("README.md", "headline", &table(&["lower is better", "ours", "tuned rivals"], rows));
+}
+
+#[test]
+fn figures_with_default_settings() {
     let (killed, silent) = (Runs::of("kill", "gossip"), Runs::of("frontier", "gossip"));
     let rows = [
         ("time until a tower balancer avoids an unresponsive host", seconds(balancer())),
         (
-            "time until every default pool has removed an unresponsive host",
+            "time until every pool has removed an unresponsive host",
             seconds(silent.median("out of pools median")),
         ),
         (
-            "time until every default pool has removed a killed process",
+            "time until every pool has removed a killed process",
             seconds(killed.median("out of pools median")),
         ),
         (
@@ -55,5 +93,5 @@ fn headline_figures() {
         ),
     ];
     let rows = rows.map(|(what, figure)| line([what.to_owned(), figure]));
-    publish("README.md", "headline", &table(&["measurement", "median"], rows));
+    publish("docs/measured.md", "defaults", &table(&["measurement", "median"], rows));
 }
