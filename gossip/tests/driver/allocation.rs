@@ -27,11 +27,13 @@ async fn heartbeats(nodes: &[Node]) -> u64 {
 }
 
 #[test]
+#[ignore = "waits for a quiet window on the real clock: .ci/slow runs it"]
 fn heartbeats_allocate_nothing() {
     check(None);
 }
 
 #[test]
+#[ignore = "waits for a quiet window on the real clock: .ci/slow runs it"]
 fn sealed_heartbeats_allocate_nothing() {
     check(Some(KEY));
 }
