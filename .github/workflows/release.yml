@@ -21,7 +21,7 @@ jobs:
     runs-on: ubuntu-latest
     timeout-minutes: 60
     steps:
-    - uses: actions/checkout@v5
+    - uses: actions/checkout@v7
       with:
         persist-credentials: false
     - run: rustup toolchain install "$RUSTUP_TOOLCHAIN" --profile minimal --component rust-src
@@ -37,7 +37,7 @@ jobs:
         docker build --tag "localhost/gossipd:$version" --file gossipd/deploy/Dockerfile .
         docker build --tag "localhost/gossipd-demo:$version" --file gossipd/deploy/Dockerfile.demo .
         docker run --rm "localhost/gossipd-demo:$version" gossipd --version
-    - uses: actions/upload-artifact@v6
+    - uses: actions/upload-artifact@v7
       with:
         name: gossipd-${{ github.ref_name }}
         path: target/release-files
