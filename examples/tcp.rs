@@ -172,5 +172,5 @@ async fn main() -> anyhow::Result<()> {
 
 #[tokio::test]
 async fn the_lease_passes_on_over_tcp() -> anyhow::Result<()> {
-    timeout(Duration::from_secs(60), end_the_leader(Duration::from_secs(1))).await?
+    timeout(Duration::from_mins(1), end_the_leader(Duration::from_secs(1))).await?
 }

@@ -115,7 +115,7 @@ impl Tour {
         for (token, (first, last)) in &spans {
             say(&format!("    token {token:>3}: from {:>6} ms to {:>6} ms", ms(*first), ms(*last)));
         }
-        let apart = spans.windows(2).all(|pair| pair[0].1.1 < pair[1].1.0);
+        let apart = spans.array_windows().all(|[a, b]| a.1.1 < b.1.0);
         self.checks.check("no two leaders worked at the same time", apart && spans.len() >= 3);
         self.checks.check(
             "the last leader is still at work",

@@ -58,7 +58,7 @@ impl Deadlines {
     pub(crate) fn check(self) -> Result<(), Error> {
         for (name, value) in [("prepare", self.prepare), ("stop", self.stop), ("stall", self.stall)]
         {
-            if !(Duration::from_millis(10)..=Duration::from_secs(3600)).contains(&value) {
+            if !(Duration::from_millis(10)..=Duration::from_hours(1)).contains(&value) {
                 return Err(Error::Deadline { name, value });
             }
         }

@@ -106,7 +106,7 @@ impl<T: Clone + AsRef<[u8]>> FaultyLink<T> {
 }
 
 /// The longest delay, small enough not to overflow an [`Instant`].
-pub(crate) const DELAY_MAX: Duration = Duration::from_secs(24 * 3600);
+pub(crate) const DELAY_MAX: Duration = Duration::from_hours(24);
 
 fn netem_config(fault: &Fault, seed: u64) -> NetemConfig {
     let probability = |p: f64| Probability::new(p.clamp(0.0, 1.0) as f32);

@@ -276,7 +276,7 @@ async fn why_late(node: &Node, lease: &LeaseName) -> Problem {
     loop {
         let view = match node.view().await {
             Ok(Some(view)) => view,
-            Ok(None) => match node.why_waiting(lease).await {
+            Ok(None) => match node.why_waiting(lease.as_str()).await {
                 Ok(Some(why)) => return late(&why.to_string()),
                 // The view has just arrived, or the node has stopped.
                 _ => continue,

@@ -6,11 +6,11 @@ use std::time::Duration;
 use rustix::time::{ClockId, clock_gettime};
 use serde::{Deserialize, Serialize};
 
-#[cfg(target_os = "linux")]
-const CLOCKS: [ClockId; 2] = [ClockId::Boottime, ClockId::MonotonicRaw];
-/// Other systems have neither of these two.
-#[cfg(not(target_os = "linux"))]
-const CLOCKS: [ClockId; 2] = [ClockId::Monotonic; 2];
+const CLOCKS: [ClockId; 2] = cfg_select! {
+    target_os = "linux" => [ClockId::Boottime, ClockId::MonotonicRaw],
+    // Other systems have neither of these two.
+    _ => [ClockId::Monotonic; 2],
+};
 
 /// A moment on both clocks, as all processes of this host read them.
 ///

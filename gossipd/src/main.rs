@@ -22,66 +22,47 @@ macro_rules! note {
     };
 }
 
-#[cfg(unix)]
-mod access;
-#[cfg(unix)]
-mod agent;
-#[cfg(unix)]
-mod answer;
-#[cfg(unix)]
-mod args;
-#[cfg(unix)]
-mod cgroup;
-#[cfg(unix)]
-mod cli;
-#[cfg(unix)]
-mod client;
-#[cfg(unix)]
-mod client_leases;
-#[cfg(unix)]
-mod clock;
-#[cfg(unix)]
-mod command;
-#[cfg(unix)]
-mod escape;
-#[cfg(unix)]
-mod event_log;
-#[cfg(target_os = "linux")]
-mod exec;
-#[cfg(unix)]
-mod failure;
-#[cfg(target_os = "linux")]
-mod guard;
-#[cfg(unix)]
-mod http;
-#[cfg(unix)]
-mod joining;
-#[cfg(unix)]
-mod liveness;
-#[cfg(unix)]
-mod log;
-#[cfg(unix)]
-mod metadata;
-#[cfg(unix)]
-mod print;
-#[cfg(unix)]
-mod run;
-#[cfg(unix)]
-mod settings;
-#[cfg(target_os = "linux")]
-mod signal_mask;
-#[cfg(unix)]
-mod signals;
-#[cfg(unix)]
-mod socket;
-#[cfg(unix)]
-mod streamed_response;
-#[cfg(unix)]
-mod systemd;
-#[cfg(unix)]
-mod task;
-#[cfg(unix)]
-mod time;
+cfg_select! {
+    unix => {
+        mod access;
+        mod agent;
+        mod answer;
+        mod args;
+        mod cgroup;
+        mod cli;
+        mod client;
+        mod client_leases;
+        mod clock;
+        mod command;
+        mod escape;
+        mod event_log;
+        mod failure;
+        mod http;
+        mod joining;
+        mod liveness;
+        mod log;
+        mod metadata;
+        mod print;
+        mod run;
+        mod settings;
+        mod signals;
+        mod socket;
+        mod streamed_response;
+        mod systemd;
+        mod task;
+        mod time;
+    }
+    _ => {}
+}
+
+cfg_select! {
+    target_os = "linux" => {
+        mod exec;
+        mod guard;
+        mod signal_mask;
+    }
+    _ => {}
+}
 
 use std::process::ExitCode;
 

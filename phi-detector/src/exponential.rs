@@ -174,7 +174,7 @@ impl ExponentialConfig {
     }
 
     fn check(&self) -> Result<(), ConfigError> {
-        let (min, max) = (Duration::from_micros(1), Duration::from_secs(365 * 86_400));
+        let (min, max) = (Duration::from_micros(1), Duration::from_hours(365 * 24));
         ConfigError::check_duration("first_interval", self.first_interval, min, max)
     }
 }

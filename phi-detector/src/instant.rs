@@ -102,7 +102,7 @@ mod tests {
     #[test]
     fn times_out_of_range_saturate_or_are_none() {
         let now = Instant::now();
-        let clock = InstantClock::since(now + Duration::from_secs(60));
+        let clock = InstantClock::since(now + Duration::from_mins(1));
         assert_eq!(clock.at(now), Duration::ZERO);
         assert_eq!(clock.instant(Duration::MAX), None);
     }

@@ -204,7 +204,7 @@ pub struct NormalConfig {
 
 impl NormalConfig {
     /// The maximum of every field.
-    const SPAN_MAX: Duration = Duration::from_secs(365 * 86_400);
+    const SPAN_MAX: Duration = Duration::from_hours(365 * 24);
 
     /// Sets the interval at which heartbeats are expected until some have been seen: 1 µs to 365
     /// days.

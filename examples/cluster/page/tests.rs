@@ -315,7 +315,7 @@ fn a_node_that_does_not_start_is_an_error() {
     let plan =
         Plan { count: 2, interval: Duration::from_millis(100), threshold: 0.0, opinions: true };
     let node = fleet::programs_dir().unwrap().join("examples/node");
-    let mut nodes = Nodes::new(plan, Some(Duration::from_secs(60))).unwrap().of_program(node);
+    let mut nodes = Nodes::new(plan, Some(Duration::from_mins(1))).unwrap().of_program(node);
     let error = super::run(&mut nodes, &Server::open(0).unwrap()).unwrap_err().to_string();
     assert!(error.contains("did not start") && error.contains("threshold"), "{error}");
 }

@@ -16,7 +16,7 @@ const VOTERS: [usize; 3] = [0, 1, 2];
 /// The lease holder. It does not vote, and is upgraded last.
 const HOLDER: usize = 3;
 const NODES: usize = 4;
-const LONGEST: Duration = Duration::from_secs(60);
+const LONGEST: Duration = Duration::from_mins(1);
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 enum Release {

@@ -19,7 +19,7 @@ use greeter_client::GreeterClient;
 include!(concat!(env!("OUT_DIR"), "/demo.Greeter.rs"));
 
 /// Only a hang takes this long, even on a busy machine.
-const PATIENCE: Duration = Duration::from_secs(60);
+const PATIENCE: Duration = Duration::from_mins(1);
 const REQUEST_INTERVAL: Duration = Duration::from_millis(20);
 const NAMES: [&str; 3] = ["n1", "n2", "n3"];
 

@@ -29,7 +29,7 @@ const CLIENTS: usize = 24;
 /// For how long a client waits for an answer, and a server for another.
 const TIMEOUT: Duration = Duration::from_millis(500);
 /// For how long the example waits for the shards to be where they should.
-const PATIENCE: Duration = Duration::from_secs(60);
+const PATIENCE: Duration = Duration::from_mins(1);
 
 fn main() -> Result<()> {
     let arguments: Vec<String> = env::args().skip(1).collect();

@@ -15,7 +15,7 @@ const RESTART_DELAYS_MAX: u32 = 3;
 /// shared outage all participants have restarted before the first counts as sound.
 const RECOVERED_AFTER: Duration = Duration::from_secs(4);
 /// A failure that comes this long after the last one begins a new row.
-const ROW_GAP_MAX: Duration = Duration::from_secs(120);
+const ROW_GAP_MAX: Duration = Duration::from_mins(2);
 
 #[derive(Default)]
 pub(super) struct Failures(BTreeMap<ShardId, Failure>);

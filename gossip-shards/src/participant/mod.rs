@@ -40,11 +40,11 @@ use crate::observer::Observer;
 const REJOIN_DELAY_MIN: Duration = Duration::from_millis(100);
 const REJOIN_DELAY_MAX: Duration = Duration::from_secs(30);
 /// A term of this length resets that delay.
-const LONG_TERM: Duration = Duration::from_secs(60);
+const LONG_TERM: Duration = Duration::from_mins(1);
 /// The same after its handler has failed. Each return may stop its shards for a whole deadline.
 /// Only a term as long as the longest delay resets this one.
 const FAILED_DELAY_MIN: Duration = Duration::from_secs(5);
-const FAILED_DELAY_MAX: Duration = Duration::from_secs(300);
+const FAILED_DELAY_MAX: Duration = Duration::from_mins(5);
 
 pub(crate) async fn run<H: Handler>(context: Arc<Context>, handler: Arc<H>) -> Result<(), Error> {
     if context.is_draining() {

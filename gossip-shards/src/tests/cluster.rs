@@ -109,7 +109,7 @@ impl Checker {
     pub(super) fn pauses(&self, since: Instant) -> Vec<Duration> {
         let mut pauses = Vec::new();
         for all in self.history().owners.values() {
-            let moves = all.windows(2).filter(|pair| pair[1].began > since);
+            let moves = all.array_windows().filter(|[_, next]| next.began > since);
             pauses.extend(moves.map(|pair| pair[1].began - pair[0].ended.unwrap_or(since)).max());
         }
         pauses

@@ -51,7 +51,7 @@ pub(crate) async fn check<S: Store>(open: impl Fn() -> S, delete: impl Fn()) {
 /// Repeats a request until it returns something, while a server elects a leader or reloads its
 /// rules.
 pub(crate) async fn eventually<T, E: Debug>(mut request: impl AsyncFnMut() -> Result<T, E>) -> T {
-    let deadline = Instant::now() + Duration::from_secs(60);
+    let deadline = Instant::now() + Duration::from_mins(1);
     loop {
         match request().await {
             Ok(value) => return value,

@@ -179,7 +179,7 @@ async fn a_token_whose_request_gets_no_answer_is_replaced() {
     restores.store(1, Ordering::SeqCst);
     store.set_timeout(Duration::from_millis(200));
     assert_fails(store.read().await, "in time");
-    store.set_timeout(Duration::from_secs(60));
+    store.set_timeout(Duration::from_mins(1));
     assert_eq!(store.read().await, Ok(None));
 }
 

@@ -64,7 +64,7 @@ pub(super) fn initial_voters(names: &[String]) -> Checked<Vec<NodeId>> {
     voters.sort_unstable();
     // An error names the setting by its released key.
     count("voters", voters.len(), 0, VOTERS_MAX)?;
-    if voters.windows(2).any(|pair| pair[0] == pair[1]) {
+    if voters.array_windows().any(|[a, b]| a == b) {
         Err(ConfigError::VoterTwice)
     } else {
         Ok(voters)

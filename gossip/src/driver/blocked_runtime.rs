@@ -9,7 +9,7 @@ use crate::log;
 
 /// The minimum time between warnings. A program that blocks once usually does so again, so less
 /// would fill the log, and with more an operator could not tell whether it still does.
-const LOG_INTERVAL: Duration = Duration::from_secs(60);
+const LOG_INTERVAL: Duration = Duration::from_mins(1);
 /// A delay counts from this fraction of the heartbeat interval on. A smaller part would report
 /// harmless jitter, and with a larger one the node could be suspected without a warning that says
 /// why.

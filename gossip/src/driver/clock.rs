@@ -212,14 +212,15 @@ mod system {
     use std::sync::OnceLock;
     use std::time::{Duration, Instant};
 
-    #[cfg(not(target_vendor = "apple"))]
-    pub(super) use self::raw as boot;
-
-    /// Apple's `CLOCK_MONOTONIC` keeps running while the host sleeps.
-    #[cfg(target_vendor = "apple")]
     pub(super) fn boot() -> Duration {
-        use rustix::time::{ClockId, clock_gettime};
-        clock_gettime(ClockId::Monotonic).try_into().unwrap_or_default()
+        cfg_select! {
+            // Apple's `CLOCK_MONOTONIC` keeps running while the host sleeps.
+            target_vendor = "apple" => {
+                use rustix::time::{ClockId, clock_gettime};
+                clock_gettime(ClockId::Monotonic).try_into().unwrap_or_default()
+            }
+            _ => raw(),
+        }
     }
 
     /// On Apple's systems this is `CLOCK_UPTIME_RAW`, which is never slewed.
@@ -250,7 +251,7 @@ mod tests {
         }
         assert!(last.raw > first.raw);
         assert!(
-            last.boot < Duration::from_secs(60),
+            last.boot < Duration::from_mins(1),
             "counted from the start, not from the boot of the host"
         );
     }

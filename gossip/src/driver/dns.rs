@@ -28,7 +28,7 @@ const FRESH_ANSWER_WAIT: Duration = Duration::from_millis(250);
 
 /// How often the error of one name is logged at most. A name that fails is looked up again within
 /// seconds, and the error seldom changes.
-const ERROR_LOG_INTERVAL: Duration = Duration::from_secs(600);
+const ERROR_LOG_INTERVAL: Duration = Duration::from_mins(10);
 
 type LookUp = fn(&str) -> Vec<SocketAddr>;
 

@@ -47,7 +47,7 @@ pub(super) struct Encryption {
 impl Encryption {
     /// The minimum time between reports of an unknown key. Any host can cause one, so less would
     /// let it fill the log.
-    const REPORT_INTERVAL: Duration = Duration::from_secs(60);
+    const REPORT_INTERVAL: Duration = Duration::from_mins(1);
 
     pub(super) fn new(config: &Config, keys: Keys, identity: &Identity, source: KeySource) -> Self {
         Self { sealer: Sealer::new(config, keys, identity), source, problem: None, reported: None }

@@ -11,7 +11,7 @@ use crate::log;
 /// first, and a restarted node is refused until its former process has been missed.
 const DELAY: Duration = Duration::from_secs(2);
 /// The least time between two warnings. They are repeated, so that the log shows whether it lasts.
-const LOG_INTERVAL: Duration = Duration::from_secs(600);
+const LOG_INTERVAL: Duration = Duration::from_mins(10);
 
 #[derive(Debug, Default)]
 pub(super) struct JoinLog {

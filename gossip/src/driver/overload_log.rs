@@ -5,7 +5,7 @@ use std::time::Duration;
 use crate::log;
 
 /// The least time between two warnings. They are repeated, so that the log shows whether it lasts.
-const LOG_INTERVAL: Duration = Duration::from_secs(600);
+const LOG_INTERVAL: Duration = Duration::from_mins(10);
 
 #[derive(Debug, Default)]
 pub(super) struct OverloadLog {

@@ -113,7 +113,7 @@ mod tests {
         assert_eq!(wakeups.arrived(now, Some(INTERVAL / 10)), now - INTERVAL / 10);
         assert_eq!(wakeups.arrived(now, None), now);
         assert_eq!(wakeups.arrived(now, Some(INTERVAL / 4 + STAMP_SLACK)), LATER);
-        assert_eq!(wakeups.arrived(now, Some(Duration::from_secs(3600))), now);
+        assert_eq!(wakeups.arrived(now, Some(Duration::from_hours(1))), now);
         // A poll that did not empty the queues proves nothing about earlier arrivals.
         wakeups.polled(now, 3, false);
         assert_eq!(wakeups.arrived(now, Some(INTERVAL / 4 + STAMP_SLACK)), LATER);

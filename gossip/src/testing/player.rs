@@ -54,7 +54,7 @@ impl Network {
             player.advance(now, &mut on_begin);
             let next = player.entries.iter().map(|entry| entry.due).fold(length, Duration::min);
             // No test runs for a year, and a longer time may not fit into an instant.
-            let next = start + next.min(now + Duration::from_secs(365 * 86_400));
+            let next = start + next.min(now + Duration::from_hours(365 * 24));
             tokio::select! {
                 biased;
                 () = moment => {}

@@ -25,7 +25,7 @@ use crate::core::context::rng::Rng;
 use crate::lease::LeaseName;
 
 /// Paused time advances for ever while a test waits for something that never happens.
-const TIME_LIMIT_DEFAULT: Duration = Duration::from_secs(600);
+const TIME_LIMIT_DEFAULT: Duration = Duration::from_mins(10);
 /// The first host has the address after this one.
 const SUBNET: Ipv4Addr = Ipv4Addr::new(10, 0, 0, 0);
 

@@ -41,7 +41,7 @@ async fn a_voter_in_a_crash_loop_does_not_succeed_itself() -> Outcome {
             sleep(100 * MS).await;
             network.host(holder).restart();
         }
-        assert!(holders.windows(2).all(|pair| pair[0] != pair[1]), "seed {seed}: {holders:?}");
+        assert!(holders.array_windows().all(|[a, b]| a != b), "seed {seed}: {holders:?}");
     }
     Ok(())
 }

@@ -86,9 +86,9 @@ fn vouchers_allocate_nothing() {
                 (quorum.holds(lease).expect("it is held"), quorum.lease_until().boot)
             })
         };
-        run(&mut nodes, Duration::from_secs(60));
+        run(&mut nodes, Duration::from_mins(1));
         let (before, mut handled) = (held(&nodes), 0);
-        let allocated = measure(|| handled = run(&mut nodes, Duration::from_secs(120)));
+        let allocated = measure(|| handled = run(&mut nodes, Duration::from_mins(2)));
         assert!(handled > 16_000, "{handled}");
         for ((token, until), (token_before, until_before)) in held(&nodes).into_iter().zip(before) {
             assert!(token == token_before && until >= until_before + Duration::from_secs(59));

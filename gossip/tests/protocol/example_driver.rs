@@ -161,7 +161,7 @@ fn without_proof_that_the_voters_run_it_backs_off() {
         from != VICTIM || (to == 0 && !asks_relay(datagram))
     });
     let starts = &cluster[VICTIM].1.starts;
-    let gaps: Vec<Duration> = starts.windows(2).map(|pair| pair[1] - pair[0]).collect();
+    let gaps: Vec<Duration> = starts.array_windows().map(|&[a, b]| b - a).collect();
     // The first incarnation was healthy, and the second is the first failure. It only looks for
     // proof, which takes 4 s.
     let [_, after_4_s, after_5_s, after_10_s, ..] = gaps[..] else { panic!("{starts:?}") };

@@ -356,7 +356,7 @@ fn the_largest_items_fit_into_one_datagram() {
         },
         version: Version::MAX,
         addr: "[ffff:ffff:ffff:ffff:ffff:ffff:ffff:ffff]:65535".parse().expect("an address"),
-        status: Status::Pausing { max: Pause::clamped(Duration::from_secs(3600)) },
+        status: Status::Pausing { max: Pause::clamped(Duration::from_hours(1)) },
         metadata,
     };
     let doubts = (0..48).map(|i| Doubt {

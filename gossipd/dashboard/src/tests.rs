@@ -239,7 +239,7 @@ fn a_voter_that_died_before_the_page_was_opened_keeps_its_address_time_and_reaso
         VIEW,
         &members(3_600.0, &[("n1", "alive", 0), ("n2", "alive", 0)]),
     ]);
-    let row = &collector.picture(Duration::from_secs(3_600)).members[0];
+    let row = &collector.picture(Duration::from_hours(1)).members[0];
     assert_eq!((row.addr, row.ended), ("10.0.0.3:7001".parse().ok(), Some(6.0)));
     assert_eq!(row.reason, Some(gossip::report::SuspicionReason::Refused));
 }

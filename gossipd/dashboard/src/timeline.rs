@@ -9,7 +9,7 @@ use gossip::{Incarnation, NodeId};
 use serde::Serialize;
 
 /// How far back the timeline goes.
-pub const WINDOW: Duration = Duration::from_secs(600);
+pub const WINDOW: Duration = Duration::from_mins(10);
 /// The maximum number of lanes. In a larger cluster, the members with the most recent verdict
 /// changes keep theirs.
 const LANES_MAX: usize = 512;

@@ -23,7 +23,7 @@ use crate::metadata::Inherited;
 /// A handover is much shorter.
 const LEN_MAX: u64 = 1 << 20;
 /// A start that comes later than this is not the second half of a restart.
-const METADATA_KEPT: Duration = Duration::from_secs(60);
+const METADATA_KEPT: Duration = Duration::from_mins(1);
 
 /// A client that holds a lease.
 #[derive(Debug, Serialize, Deserialize)]

@@ -62,7 +62,7 @@ mod tests {
         }
         // One that is given up does not disturb the next.
         let given_up =
-            tokio::time::timeout(Duration::from_millis(1), alarm.sleep(Duration::from_secs(60)));
+            tokio::time::timeout(Duration::from_millis(1), alarm.sleep(Duration::from_mins(1)));
         assert!(given_up.await.is_err());
         let before = Moment::now();
         alarm.sleep(Duration::from_millis(10)).await.expect("rings");

@@ -20,7 +20,7 @@ use crate::args::value::duration;
 const ASKED: (StatusCode, Json<Changed>) = (StatusCode::ACCEPTED, Json(Changed { changed: true }));
 
 /// The longest pause that a member can announce.
-const PAUSE_MAX: Duration = Duration::from_secs(3600);
+const PAUSE_MAX: Duration = Duration::from_hours(1);
 
 type Done = Result<Json<Changed>, Problem>;
 type Asked = Result<(StatusCode, Json<Changed>), Problem>;

@@ -42,7 +42,7 @@ impl Parts {
         self.push(before).await?;
         if let Some(mut text) = text {
             while !text.is_empty() {
-                let end = (0..=SLICE_LEN).rfind(|&end| text.is_char_boundary(end))?;
+                let end = text.floor_char_boundary(SLICE_LEN);
                 let quoted = serde_json::to_string(&text[..end]).ok()?;
                 self.push(&quoted[1..quoted.len() - 1]).await?;
                 text = &text[end..];

@@ -182,7 +182,7 @@ mod tests {
             spawn(acceptor.clone().serve(Box::new(ours), Quota::new(Caller::Owner), None));
             let request = format!("GET {path} HTTP/1.1\r\nConnection: close\r\n\r\n");
             theirs.write_all(request.as_bytes()).await.expect("the agent reads");
-            tokio::time::sleep(Duration::from_secs(3600)).await;
+            tokio::time::sleep(Duration::from_hours(1)).await;
             let len = theirs.read_to_end(&mut Vec::new()).await.expect("no error");
             assert_eq!(len > BODY.len(), is_whole, "{path}");
         }

@@ -234,7 +234,7 @@ impl Agent {
                 return;
             }
             assert!(
-                began.elapsed() < Duration::from_secs(60),
+                began.elapsed() < Duration::from_mins(1),
                 "{args:?} does not say {says:?}: {answer}"
             );
             std::thread::sleep(Duration::from_millis(20));
@@ -289,7 +289,7 @@ impl Agent {
 pub(crate) fn eventually(what: &str, mut condition: impl FnMut() -> bool) {
     let start = Instant::now();
     while !condition() {
-        assert!(start.elapsed() < Duration::from_secs(60), "not within a minute: {what}");
+        assert!(start.elapsed() < Duration::from_mins(1), "not within a minute: {what}");
         std::thread::sleep(Duration::from_millis(20));
     }
 }
@@ -299,7 +299,7 @@ pub(crate) fn lines_of(process: &mut Child) -> impl Iterator<Item = String> + us
     let (output, (tell, told)) = (process.stdout.take().expect("it is piped"), channel());
     std::thread::spawn(move || BufReader::new(output).lines().try_for_each(|line| tell.send(line)));
     let mut read = Vec::new();
-    std::iter::from_fn(move || match told.recv_timeout(Duration::from_secs(60)) {
+    std::iter::from_fn(move || match told.recv_timeout(Duration::from_mins(1)) {
         Ok(line) => {
             read.push(line.expect("UTF-8"));
             read.last().cloned()

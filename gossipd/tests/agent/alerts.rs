@@ -87,7 +87,7 @@ async fn no_rule_fires_in_a_rollout_or_after_a_replacement() -> Outcome {
     let mut series = BTreeMap::new();
     for (job, voters) in [("plain", &[][..]), ("voting", &["n1", "n2", "n3"])] {
         let network = Network::new(1);
-        network.set_time_limit(Duration::from_secs(3600));
+        network.set_time_limit(Duration::from_hours(1));
         let (hosts, mut nodes) = (network.hosts(6), BTreeMap::new());
         let builder =
             |at: usize| hosts[at].builder().voters(voters.iter().copied()).data_dir("data");

@@ -184,7 +184,7 @@ fn systemd_is_notified_when_the_socket_answers_and_while_the_node_runs() {
     let dir = tempfile::tempdir().expect("a directory");
     let socket = dir.path().join("notify");
     let manager = UnixDatagram::bind(&socket).expect("a socket");
-    manager.set_read_timeout(Some(std::time::Duration::from_secs(60))).expect("a time");
+    manager.set_read_timeout(Some(std::time::Duration::from_mins(1))).expect("a time");
     let api = dir.path().join("api.sock");
     let mut run = gossipd();
     run.arg("--socket").arg(&api).args([

@@ -90,7 +90,7 @@ fn the_doctor_tells_why_a_seed_does_not_help() {
 fn send_errors_reach_the_counters_the_metrics_and_the_doctor() {
     // The broadcast address of loopback: a socket without `SO_BROADCAST` may not send there.
     let agent = Agent::launch("n1", None, &["--seeds", "127.255.255.255:7001"]);
-    let deadline = Instant::now() + Duration::from_secs(60);
+    let deadline = Instant::now() + Duration::from_mins(1);
     loop {
         let doctor = agent.run(&["doctor"]);
         if String::from_utf8_lossy(&doctor.stdout).contains("✕ sends: the system refused to send")

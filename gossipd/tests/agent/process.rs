@@ -19,7 +19,7 @@ pub(crate) async fn soon<T>(what: &str, mut look: impl AsyncFnMut() -> Option<T>
             sleep(Duration::from_millis(2)).await;
         }
     };
-    timeout(Duration::from_secs(60), wait).await.unwrap_or_else(|_| panic!("{what} took 60 s"))
+    timeout(Duration::from_mins(1), wait).await.unwrap_or_else(|_| panic!("{what} took 60 s"))
 }
 
 /// A child that does not outlive its test. Unlike a process of `fleet`, it has an exit status, and

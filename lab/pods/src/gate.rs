@@ -115,8 +115,8 @@ impl Gate {
     pub(crate) fn gaps(&self) -> Vec<Duration> {
         self.state()
             .terms
-            .windows(2)
-            .map(|pair| pair[1].0.first_write.saturating_duration_since(pair[0].1))
+            .array_windows()
+            .map(|[(_, end), (next, _)]| next.first_write.saturating_duration_since(*end))
             .collect()
     }
 }

@@ -5,29 +5,24 @@
 //! are plain processes, with the command, variables and volumes that the API server returns for the
 //! manifest.
 
-#[cfg(target_os = "linux")]
-mod cli;
-#[cfg(target_os = "linux")]
-mod control_plane;
-#[cfg(target_os = "linux")]
-mod deployment;
-#[cfg(target_os = "linux")]
-mod gate;
-#[cfg(target_os = "linux")]
-mod network;
-#[cfg(target_os = "linux")]
-mod pod;
-#[cfg(target_os = "linux")]
-mod rows;
-#[cfg(target_os = "linux")]
-mod show;
+cfg_select! {
+    target_os = "linux" => {
+        mod cli;
+        mod control_plane;
+        mod deployment;
+        mod gate;
+        mod network;
+        mod pod;
+        mod rows;
+        mod show;
 
-#[cfg(target_os = "linux")]
-fn main() -> anyhow::Result<()> {
-    cli::run()
-}
-
-#[cfg(not(target_os = "linux"))]
-fn main() -> Result<(), &'static str> {
-    Err("pods needs the network namespaces of Linux")
+        fn main() -> anyhow::Result<()> {
+            cli::run()
+        }
+    }
+    _ => {
+        fn main() -> Result<(), &'static str> {
+            Err("pods needs the network namespaces of Linux")
+        }
+    }
 }

@@ -26,7 +26,7 @@ const VOTERS: [&str; 3] = ["n0", "n1", "n2"];
 const ROUNDS: usize = 5;
 /// The cluster has settled once no process has printed for this long.
 const QUIET: Duration = Duration::from_millis(700);
-const PATIENCE: Duration = Duration::from_secs(60);
+const PATIENCE: Duration = Duration::from_mins(1);
 
 struct Cluster {
     fleet: Fleet,

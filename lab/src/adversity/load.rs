@@ -11,7 +11,7 @@ use super::fleet::{self, interrupt};
 
 /// The time between two starts. A start is the busiest part of a scenario.
 const SPACING: Duration = Duration::from_secs(2);
-const PATIENCE: Duration = Duration::from_secs(300);
+const PATIENCE: Duration = Duration::from_mins(5);
 /// Linux updates the load average every five seconds, so this period misses no value.
 const WATCH_PERIOD: Duration = Duration::from_secs(1);
 

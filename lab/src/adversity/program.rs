@@ -459,7 +459,7 @@ mod tests {
     #[test]
     fn arguments_are_well_formed_and_refused_with_advice() {
         Arguments::command().debug_assert();
-        assert_eq!(duration("30m"), Ok(Duration::from_secs(1800)));
+        assert_eq!(duration("30m"), Ok(Duration::from_mins(30)));
         for text in ["30", "m", "3 days", "0s", "9999999h"] {
             assert!(duration(text).unwrap_err().contains("write for instance"), "{text}");
         }
@@ -497,7 +497,7 @@ mod tests {
         assert_eq!(names(&["--scenario", "partition-10min"]), ["partition-10min"]);
         assert_eq!(names(&["--soak", "1h"]), ["soak"]);
         assert_eq!(names(&["--soak", "--netns"]), ["soak"]);
-        assert_eq!(parsed(&["--soak"]).soak, Some(Duration::from_secs(1800)));
+        assert_eq!(parsed(&["--soak"]).soak, Some(Duration::from_mins(30)));
         assert_eq!(names(&["--quick"]).len(), 6);
     }
 

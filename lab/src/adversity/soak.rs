@@ -16,7 +16,7 @@ pub(crate) const NODES: usize = 9;
 /// The node that is never killed, so that one process can be measured for the whole time.
 const SPARED: usize = NODES - 1;
 /// The extra time for starting the cluster and for the last recovery.
-pub(crate) const MARGIN: Duration = Duration::from_secs(300);
+pub(crate) const MARGIN: Duration = Duration::from_mins(5);
 
 /// The scenario. Its length is the time limit of the setting less the margin.
 pub(crate) fn scenario() -> Scenario {

@@ -173,8 +173,8 @@ impl CoarseCurve {
     pub(super) fn new(curve: &Curve) -> Self {
         let steps = |decades: f32| (decades * Self::STEPS_PER_DECADE + 0.5) as u16;
         let mut growth = [steps(curve.tail) as u8; BINS];
-        for (growth, edges) in growth.iter_mut().zip(curve.edges.windows(2)) {
-            *growth = steps(edges[1]).saturating_sub(steps(edges[0])) as u8;
+        for (growth, &[low, high]) in growth.iter_mut().zip(curve.edges.array_windows()) {
+            *growth = steps(high).saturating_sub(steps(low)) as u8;
         }
         Self { growth }
     }

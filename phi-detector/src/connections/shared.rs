@@ -8,7 +8,7 @@ use std::time::Duration;
 use tokio::time::Instant;
 
 /// A deadline further away than this would overflow the clock of some systems.
-const FAR_FUTURE: Duration = Duration::from_secs(30 * 365 * 86_400);
+const FAR_FUTURE: Duration = Duration::from_hours(30 * 365 * 24);
 
 #[derive(Debug)]
 pub(super) struct Shared {

@@ -6,7 +6,7 @@ use core::time::Duration;
 
 /// The range of an interval, here and in [`Config::unbounded`](crate::Config::unbounded).
 pub(crate) const INTERVAL_MIN: Duration = Duration::from_micros(1);
-pub(crate) const INTERVAL_MAX: Duration = Duration::from_secs(365 * 86_400);
+pub(crate) const INTERVAL_MAX: Duration = Duration::from_hours(365 * 24);
 
 /// The interval counts as changed if it is longer or shorter by this factor. The tables absorb
 /// smaller changes.

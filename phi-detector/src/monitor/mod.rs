@@ -311,7 +311,7 @@ impl<K: Ord + Clone, D: AccrualDetector> Monitor<K, D> {
     ///     monitor.watch(peer, Exponential::new(ExponentialConfig::new(Duration::from_secs(1)))?);
     /// }
     /// monitor.heartbeat("bob", 1, Duration::from_secs(1));
-    /// monitor.poll(Duration::from_secs(60));
+    /// monitor.poll(Duration::from_mins(1));
     ///
     /// let suspected = monitor.iter().filter(|(_, status, _)| *status != Status::Trusted);
     /// assert!(suspected.map(|(peer, _, _)| *peer).eq(["bob"]));

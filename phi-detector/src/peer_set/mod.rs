@@ -28,7 +28,7 @@ use core::time::Duration;
 use pauses::Pauses;
 use suspects::Suspects;
 
-const REMOVE_AFTER: Duration = Duration::from_secs(600);
+const REMOVE_AFTER: Duration = Duration::from_mins(10);
 pub(crate) const PEERS_MAX: usize = 1_000_000;
 
 /// Detects failures among many peers that send heartbeats at the same interval, such as the clients

@@ -7,8 +7,8 @@ use phi_detector::{
 use std::time::Duration;
 
 const SECOND: Duration = Duration::from_secs(1);
-const HOUR: Duration = Duration::from_secs(3_600);
-const DAY: Duration = Duration::from_secs(86_400);
+const HOUR: Duration = Duration::from_hours(1);
+const DAY: Duration = Duration::from_hours(24);
 
 /// Feeds 1,000 heartbeats, one a minute, with the send times `sent`. Returns the learnt interval,
 /// and how many of the last 500 heartbeats arrived above a φ of 4.

@@ -6,7 +6,7 @@ use core::time::Duration;
 use phi_detector::{Config, Monitor, PhiDetector, ProbingDetector};
 
 const SECOND: Duration = Duration::from_secs(1);
-const HOUR: Duration = Duration::from_secs(3_600);
+const HOUR: Duration = Duration::from_hours(1);
 const CONFIG: Config = Config::recommended(SECOND);
 
 /// The estimate never reaches this level, and the floor does after 100 limits.

@@ -144,7 +144,7 @@ fn timeouts_around(
 
 /// The timeout 50 responses after an outage, as a multiple of the one before it.
 fn growth_by_outage(timeout: RequestTimeout, seconds: u64, fate: Fate) -> f64 {
-    let outage = Duration::from_secs(60)..Duration::from_secs(60 + seconds);
+    let outage = Duration::from_mins(1)..Duration::from_secs(60 + seconds);
     let timeouts = timeouts_around(timeout, &outage, fate);
     let at = |time| timeouts.iter().find(|(at, _)| *at >= time).unwrap().1;
     // A response takes about 20 ms.

@@ -7,7 +7,7 @@ use std::time::Duration;
 use serde_json::Value;
 
 /// Starting a browser may take a while.
-const TIMEOUT: Duration = Duration::from_secs(60);
+const TIMEOUT: Duration = Duration::from_mins(1);
 
 /// Asks the driver at this port of 127.0.0.1.
 pub(crate) fn call(port: u16, method: &str, path: &str, body: &Value) -> Value {

@@ -114,10 +114,10 @@ impl Process {
     ///
     /// This system cannot pause processes.
     pub fn pause(&self) -> anyhow::Result<()> {
-        #[cfg(unix)]
-        return self.signal(rustix::process::Signal::STOP);
-        #[cfg(not(unix))]
-        anyhow::bail!("only Unix can pause a process")
+        cfg_select! {
+            unix => self.signal(rustix::process::Signal::STOP),
+            _ => anyhow::bail!("only Unix can pause a process"),
+        }
     }
 
     /// Sends SIGCONT.
@@ -126,10 +126,10 @@ impl Process {
     ///
     /// This system cannot pause processes.
     pub fn resume(&self) -> anyhow::Result<()> {
-        #[cfg(unix)]
-        return self.signal(rustix::process::Signal::CONT);
-        #[cfg(not(unix))]
-        anyhow::bail!("only Unix can pause a process")
+        cfg_select! {
+            unix => self.signal(rustix::process::Signal::CONT),
+            _ => anyhow::bail!("only Unix can pause a process"),
+        }
     }
 
     /// Sends SIGTERM.
@@ -138,10 +138,10 @@ impl Process {
     ///
     /// The signal cannot be sent, or this system has no such signal.
     pub fn terminate(&self) -> anyhow::Result<()> {
-        #[cfg(unix)]
-        return self.signal(rustix::process::Signal::TERM);
-        #[cfg(not(unix))]
-        anyhow::bail!("only Unix has SIGTERM")
+        cfg_select! {
+            unix => self.signal(rustix::process::Signal::TERM),
+            _ => anyhow::bail!("only Unix has SIGTERM"),
+        }
     }
 
     /// Whether the process has exited. Its id stays valid.

@@ -10,7 +10,7 @@ use rustix::process::{Pid, test_kill_process};
 use super::{Fleet, Heard, Printed, Process, State, free_addrs};
 
 /// Generous enough for a busy machine.
-const LIMIT: Duration = Duration::from_secs(60);
+const LIMIT: Duration = Duration::from_mins(1);
 
 fn shell(script: &str) -> Command {
     let mut command = Command::new("sh");

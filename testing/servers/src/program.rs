@@ -14,7 +14,7 @@ use anyhow::{Context as _, Result, ensure};
 use fleet::Process;
 
 /// How long a server may take to start on a busy machine.
-pub(crate) const START_TIMEOUT: Duration = Duration::from_secs(120);
+pub(crate) const START_TIMEOUT: Duration = Duration::from_mins(2);
 
 /// Whether all programs are on `PATH`. For each that is not, this calls [`skip::missing`].
 pub fn installed(test: &str, programs: &[&str]) -> bool {

@@ -21,7 +21,7 @@ impl Recording {
     /// The start and the end of each pause of the sender: from when a heartbeat was due until it
     /// was sent. The real pause may have begun up to an interval earlier.
     pub fn pauses(&self) -> Vec<(Nanos, Nanos)> {
-        let sends = || self.0.windows(2).map(|pair| (pair[0].0, pair[1].0));
+        let sends = || self.0.array_windows().map(|[a, b]| (a.0, b.0));
         let mut gaps: Vec<Nanos> = sends().map(|(before, sent)| sent - before).collect();
         gaps.sort_unstable();
         let Some(&interval) = gaps.get(gaps.len() / 2) else { return Vec::new() };

@@ -38,13 +38,13 @@ impl RejoinBackoff {
     const DELAY_MIN: Duration = Duration::from_secs(5);
     /// The longest delay. With less, a broken node costs more decisions. With more, a repaired one
     /// stays out for longer.
-    const DELAY_MAX: Duration = Duration::from_secs(300);
+    const DELAY_MAX: Duration = Duration::from_mins(5);
     /// An incarnation that merely started too low is refused within this time. With less, a slow
     /// refusal would count as an eviction. With more, a quick eviction would escape the backoff.
     const REFUSAL_TIME_MAX: Duration = Duration::from_secs(1);
     /// The backoff is reset after the node has been healthy for this long. It is twice the longest
     /// delay, so that a node that keeps flapping does not start from the shortest again.
-    const RESET_AFTER: Duration = Duration::from_secs(600);
+    const RESET_AFTER: Duration = Duration::from_mins(10);
     /// Keeps the doubling from overflowing. The longest delay is reached well before.
     const FAILURES_MAX: u32 = 16;
 
@@ -101,7 +101,7 @@ mod tests {
         let waits: Vec<u64> = (0..10).map(|_| backoff.wait(DEAD).as_secs()).collect();
         assert_eq!(waits, [0, 5, 10, 20, 40, 80, 160, 300, 300, 300]);
         // A briefly healthy incarnation rejoins at once, but does not reset the backoff.
-        let minute = Duration::from_secs(60);
+        let minute = Duration::from_mins(1);
         backoff.note(minute, true);
         assert_eq!(backoff.wait(DEAD), Duration::ZERO);
         assert_eq!(backoff.wait(DEAD).as_secs(), 300);

@@ -316,7 +316,7 @@ impl Seeds {
 
 /// For how long after its start a node expects the seeds' names to lag behind the nodes that have
 /// started with it. It is ten times the 30 s for which Kubernetes' DNS caches an answer.
-const YOUTH: Duration = Duration::from_secs(300);
+const YOUTH: Duration = Duration::from_mins(5);
 /// The time between two lookups meanwhile. With more, clusters that have formed apart would not
 /// merge within 10 s. With less, a large deployment would load the name servers.
 const YOUNG_LOOKUP_GAP: Duration = Duration::from_secs(5);

@@ -202,7 +202,7 @@ pub(crate) fn on_versions(
         }
     }
     // The binary search below relies on this order.
-    let sorted = theirs.windows(2).all(|pair| pair[0].key < pair[1].key);
+    let sorted = theirs.array_windows().all(|[a, b]| a.key < b.key);
     let within = theirs.iter().all(|s| first <= s.key && s.key <= last);
     if !sorted || !within || first > last {
         cx.counters.senseless += 1;

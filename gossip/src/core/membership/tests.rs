@@ -145,10 +145,10 @@ fn anti_entropy_converges_in_a_few_exchanges() {
         (node(1, &Config::builder("members")), node(2, &Config::builder("members")));
     (3..90).for_each(|number| drop(one.1.learn(&mut one.0, None, &record(number))));
     (80..200).for_each(|number| drop(other.1.learn(&mut other.0, None, &record(number))));
-    one.0.now.boot = Duration::from_secs(60);
+    one.0.now.boot = Duration::from_mins(1);
     for _ in 0..20 {
         let to = (addr(2), Tag::default());
-        one.0.now.boot += Duration::from_secs(60);
+        one.0.now.boot += Duration::from_mins(1);
         let table = one.1.members.table();
         one.1.anti_entropy.on_difference(&mut one.0, table, to, Duration::ZERO, (true, false));
         // Exchange replies until neither node sends any.

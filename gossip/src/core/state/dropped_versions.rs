@@ -14,7 +14,7 @@ const OWNERS_MAX: usize = 4096;
 /// version in a rollback of its machine. It is far longer than a transfer takes. With less, a slow
 /// transfer could bring removed keys back. With more, the state of a restored machine stays missing
 /// for longer.
-const AWAITED_MAX: Duration = Duration::from_secs(600);
+const AWAITED_MAX: Duration = Duration::from_mins(10);
 
 #[derive(Debug, Clone, Copy)]
 struct Last {

@@ -36,8 +36,8 @@ impl Kind {
     /// little that the last one did not.
     const fn period(self) -> Duration {
         match self {
-            Self::Pauses => Duration::from_secs(600),
-            _ => Duration::from_secs(60),
+            Self::Pauses => Duration::from_mins(10),
+            _ => Duration::from_mins(1),
         }
     }
 

@@ -69,7 +69,7 @@ impl fmt::Display for LeftOut {
 mod tests {
     use super::*;
 
-    const PERIOD: Duration = Duration::from_secs(60);
+    const PERIOD: Duration = Duration::from_mins(1);
 
     fn admitted(quota: &mut Quota, names: impl Iterator<Item = usize>, now: Duration) -> usize {
         names

@@ -239,7 +239,7 @@ mod tests {
         let arrived: Vec<bool> =
             (0..40_000).map(|_| passed(&mut emulator, peer(1), 1) == 1).collect();
         let lost = arrived.iter().filter(|arrived| !**arrived).count();
-        let bursts = arrived.windows(2).filter(|pair| pair[0] && !pair[1]).count();
+        let bursts = arrived.array_windows().filter(|&pair| pair == &[true, false]).count();
         assert!((6_500..9_500).contains(&lost), "{lost}");
         let mean = lost as f64 / bursts as f64;
         assert!((6.5..9.5).contains(&mean), "{mean}");

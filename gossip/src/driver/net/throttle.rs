@@ -21,7 +21,7 @@ const ARP_TIMEOUT: Duration = Duration::from_secs(3);
 /// Hosts are forgotten when the buffer has not been half full for this long. With less, live hosts
 /// would have to prove themselves again in each wave of sends to dead ones, and with more, every
 /// received datagram costs a lookup for longer.
-const FORGET_AFTER: Duration = Duration::from_secs(60);
+const FORGET_AFTER: Duration = Duration::from_mins(1);
 /// The most hosts that are tracked. One more starts the table anew. This bounds the memory: it must
 /// exceed the hosts of a cluster, or live ones would keep being forgotten.
 const HOSTS_MAX: usize = 1 << 14;

@@ -102,21 +102,18 @@ mod system {
         }
 
         /// Whether at least half of the send buffer is in use. Linux reports a UDP socket as
-        /// writable only below that.
-        #[cfg(target_os = "linux")]
+        /// writable only below that. On other systems this is always false.
         pub(in super::super) fn is_half_full(&self) -> bool {
-            use std::os::fd::AsFd as _;
+            cfg_select! {
+                target_os = "linux" => {
+                    use nix::poll::{PollFd, PollFlags, PollTimeout, poll};
+                    use std::os::fd::AsFd as _;
 
-            use nix::poll::{PollFd, PollFlags, PollTimeout, poll};
-
-            poll(&mut [PollFd::new(self.socket.as_fd(), PollFlags::POLLOUT)], PollTimeout::ZERO)
-                == Ok(0)
-        }
-
-        /// Implemented only on Linux.
-        #[cfg(not(target_os = "linux"))]
-        pub(in super::super) fn is_half_full(&self) -> bool {
-            false
+                    let writable = PollFd::new(self.socket.as_fd(), PollFlags::POLLOUT);
+                    poll(&mut [writable], PollTimeout::ZERO) == Ok(0)
+                }
+                _ => false,
+            }
         }
     }
 

@@ -193,7 +193,7 @@ mod tests {
         LeaseCell::new(status.clone(), lease, Epoch::FIRST.next(), ClusterId(1))
     }
 
-    const FAR: Duration = Duration::from_secs(3600);
+    const FAR: Duration = Duration::from_hours(1);
 
     #[test]
     fn a_lease_expires_by_either_clock() {

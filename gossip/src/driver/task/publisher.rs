@@ -5,12 +5,12 @@ use std::time::Duration;
 
 use tokio::sync::{broadcast, watch};
 
+use crate::Event;
 use crate::core::Node as Core;
 use crate::core::types::view::ClusterId;
 use crate::driver::contact::{MemberContact, VoterContact};
 use crate::driver::error::StopReason;
 use crate::driver::shared_status::SharedStatus;
-use crate::Event;
 
 /// The task's state that handles can watch.
 #[derive(Debug, Clone, Default)]

@@ -16,7 +16,7 @@ use crate::driver::seeds::Seeds;
 
 /// How often seed names are resolved even if nothing seems wrong, because a host may have been
 /// replaced. Less loads the name servers, and more keeps a stale address longer.
-const LOOKUP_INTERVAL: Duration = Duration::from_secs(60);
+const LOOKUP_INTERVAL: Duration = Duration::from_mins(1);
 
 /// The seeds, their latest addresses, and when to resolve them again.
 pub(super) struct SeedRefresh {

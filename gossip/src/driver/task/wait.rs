@@ -8,7 +8,7 @@ use super::{Task, Wake};
 
 /// The deadline if nothing is due. Its value does not matter: only a stopped core has no timer, and
 /// the task never waits for one.
-const WAIT_MAX: Duration = Duration::from_secs(3600);
+const WAIT_MAX: Duration = Duration::from_hours(1);
 
 impl Task {
     /// Waits for a timer, a write, a datagram or a command.

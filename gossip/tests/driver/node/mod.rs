@@ -110,7 +110,7 @@ async fn a_node_whose_clock_is_behind_rises_above_what_others_remember() {
     two.leave().await.expect("leaves");
 
     let host = network.host("two");
-    host.set_wall_clock(host.wall_clock() - std::time::Duration::from_secs(3600));
+    host.set_wall_clock(host.wall_clock() - std::time::Duration::from_hours(1));
     let back =
         builder(&network, "two", &[one.addr()]).data_dir("data").start().await.expect("starts");
     let mut own = back.events();

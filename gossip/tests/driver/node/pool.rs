@@ -13,7 +13,7 @@ use super::{builder, start};
 use crate::common::{id, network};
 
 /// Longer than any test, so that no suspicion removes a member.
-const LONG: Duration = Duration::from_secs(3600);
+const LONG: Duration = Duration::from_hours(1);
 
 async fn pool(node: &Node) -> Pool {
     node.pool().hold(LONG).build().await.expect("runs")
@@ -181,7 +181,7 @@ async fn the_holder_of_a_lease_is_known_to_others_and_explains_their_wait() {
     let network = network();
     let voter = builder(&network, "one", &[])
         .voters(["one"])
-        .lease(Duration::from_secs(60))
+        .lease(Duration::from_mins(1))
         .data_dir("data");
     let one = voter.start().await.expect("starts");
     let two = start(&network, "two", &[one.addr()]).await;
@@ -377,7 +377,7 @@ async fn a_balancer_gets_a_failed_service_again_ever_more_rarely_while_its_membe
     use tower::balance::p2c::Balance;
     use tower::load::Constant;
 
-    const MINUTE: Duration = Duration::from_secs(60);
+    const MINUTE: Duration = Duration::from_mins(1);
     let network = network();
     network.set_time_limit(5 * MINUTE);
     let node = start(&network, "one", &[]).await;
@@ -389,7 +389,7 @@ async fn a_balancer_gets_a_failed_service_again_ever_more_rarely_while_its_membe
     let mut balancer = Balance::new(Constant::new(services, 0));
     // In tenths of a second, since the last call.
     let pauses = || -> Vec<u128> {
-        connected.take().windows(2).map(|pair| (pair[1] - pair[0]).as_millis() / 100).collect()
+        connected.take().array_windows().map(|&[a, b]| (b - a).as_millis() / 100).collect()
     };
 
     assert!(timeout(Duration::from_secs(20), balancer.ready()).await.is_err());

@@ -17,7 +17,7 @@ mod chitchat_port {
     #[tokio::test(start_paused = true)]
     async fn it_lists_the_tasks_of_the_live_indexers() -> Outcome {
         let network = Network::new(1);
-        network.set_time_limit(Duration::from_secs(600));
+        network.set_time_limit(Duration::from_mins(10));
         let nodes = network.start_cluster_without_voters(2).await?;
         let (sender, tasks) = watch::channel(Tasks::new());
         let follower = tokio::spawn(follow_tasks(nodes[0].clone(), sender));
@@ -123,7 +123,7 @@ mod shut_down {
         let nodes = network.start_cluster_without_voters(1).await?;
         let pool = nodes[0].pool().build().await?;
         let request = async { _ = pool.wait_for(|members| !members.is_empty()).await };
-        tokio::time::timeout(Duration::from_secs(60), shut_down(&nodes[0], request)).await??;
+        tokio::time::timeout(Duration::from_mins(1), shut_down(&nodes[0], request)).await??;
         Ok(())
     }
 }

@@ -49,7 +49,7 @@ fn the_lease_follows_partitions_and_crashes_and_disks_survive_them() {
     let mut sim = turmoil::Builder::new()
         .rng_seed(1)
         .max_message_latency(Duration::from_millis(5))
-        .simulation_duration(Duration::from_secs(60))
+        .simulation_duration(Duration::from_mins(1))
         .build();
     for name in NAMES {
         let host = TurmoilHost::new(name, 1);

@@ -18,7 +18,7 @@ use crate::leases::commands::{said, status, text};
 use crate::leases::http::{ask, line, read};
 use crate::process::{Process, child_of, env_sets_signals, run, signal, soon};
 
-const LEASE: Duration = Duration::from_secs(600);
+const LEASE: Duration = Duration::from_mins(10);
 const KEY: &str = "key AAECAwQFBgcICQoLDA0ODxAREhMUFRYXGBkaGxwdHh8=";
 /// Makes [`holder`] run, and names its directory.
 const HOLDER_DIR: &str = "HOLDER_DIR";
@@ -62,7 +62,7 @@ async fn with_holder(dir: &Path, mut command: Command) -> (Node, Process) {
 }
 
 async fn is_granted(node: &Node) {
-    let granted = tokio::time::timeout(Duration::from_secs(60), node.acquire("db")).await;
+    let granted = tokio::time::timeout(Duration::from_mins(1), node.acquire("db")).await;
     drop(granted.expect("long before the lease expires").expect("granted"));
 }
 

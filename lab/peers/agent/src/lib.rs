@@ -213,7 +213,7 @@ pub fn commands() -> mpsc::Receiver<()> {
         }
         // The end of input means nothing. Keep the sender, so that the receiver continues to wait.
         loop {
-            std::thread::sleep(Duration::from_secs(3600));
+            std::thread::sleep(Duration::from_hours(1));
         }
     });
     receiver

@@ -40,7 +40,7 @@ fn config(args: &Args) -> ChitchatConfig {
         listen_addr: args.bind,
         seed_nodes: args.seeds.iter().map(ToString::to_string).collect(),
         failure_detector_config: detector(args),
-        marked_for_deletion_grace_period: Duration::from_secs(3_600),
+        marked_for_deletion_grace_period: Duration::from_hours(1),
         catchup_callback: None,
         extra_liveness_predicate: None,
         protocol_version: ProtocolVersion::V1,

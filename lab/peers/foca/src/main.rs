@@ -107,7 +107,7 @@ impl Node {
     }
 
     fn next_timer(&self) -> Instant {
-        let far = Instant::now() + Duration::from_secs(3600);
+        let far = Instant::now() + Duration::from_hours(1);
         self.timers.keys().next().map_or(far, |(at, ..)| *at)
     }
 }

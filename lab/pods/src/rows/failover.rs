@@ -10,7 +10,7 @@ use crate::deployment::Deployment;
 
 const CASE: &str = "the holder's host goes silent, 3 pods";
 /// The time for all rounds of another system. Those with long leases get fewer rounds.
-const PEER_TIME: Duration = Duration::from_secs(240);
+const PEER_TIME: Duration = Duration::from_mins(4);
 
 pub(super) fn ours(mut deployment: Deployment, rounds: usize) -> Result<Vec<Row>> {
     let mut times = Vec::new();

@@ -14,7 +14,7 @@ use super::subject::{Row, Subject, summary};
 use crate::control_plane::ControlPlane;
 use crate::deployment::Deployment;
 
-const IDLE: Duration = Duration::from_secs(60);
+const IDLE: Duration = Duration::from_mins(1);
 /// Five voters read every tenth of the grace period. The window may catch one more read of each.
 const IDLE_READS_MAX: usize = 5 * 11;
 const OUTAGE: Duration = Duration::from_secs(45);

@@ -66,7 +66,9 @@ impl SickMember {
             listed_while_cut: listed(
                 cuts.iter().map(|c| c.start..c.end.min(counted.end)).collect(),
             )?,
-            listed_between_cuts: listed(cuts.windows(2).map(|c| c[0].end..c[1].start).collect()),
+            listed_between_cuts: listed(
+                cuts.array_windows().map(|[a, b]| a.end..b.start).collect(),
+            ),
             changes_max: healthy().map(changes_of).max()?,
             healthy_removals: recent().filter(|c| c.target != sick && !c.added).count(),
             back_s,

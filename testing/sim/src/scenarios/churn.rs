@@ -97,9 +97,8 @@ impl CrashedNames {
     /// Half of the names fit into the member list, or 16,384 if there are more than that.
     pub fn measure(nodes: usize, names: usize) -> Self {
         let members_max = if names > 16_384 { 16_384 } else { names / 2 };
-        let settings = Config::builder("sim")
-            .members_max(members_max)
-            .forget_after(Duration::from_secs(86_400));
+        let settings =
+            Config::builder("sim").members_max(members_max).forget_after(Duration::from_hours(24));
         let mut world = cluster(settings, nodes, Voters::None, 1);
         world.run_for(Duration::from_secs(30));
         let measure = |world: &World| {

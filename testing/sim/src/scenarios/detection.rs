@@ -60,7 +60,7 @@ impl Setting {
     pub fn measure(&self, kills: u64) -> Detection {
         let mut world = self.cluster(1);
         let before = world.network.stats;
-        world.run_for(Duration::from_secs(60));
+        world.run_for(Duration::from_mins(1));
         let spent = |before: u64, after: u64| (after - before) as f64 / 60.0 / HOSTS as f64;
         let datagrams = spent(before.datagrams, world.network.stats.datagrams);
         let bytes = spent(before.bytes, world.network.stats.bytes) + datagrams * HEADERS as f64;

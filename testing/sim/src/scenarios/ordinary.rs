@@ -17,7 +17,7 @@ use crate::traffic::HEADERS;
 use crate::world::{Step, World};
 use crate::{MS, Nanos, SECOND};
 
-const WARM_UP: Duration = Duration::from_secs(60);
+const WARM_UP: Duration = Duration::from_mins(1);
 /// The mean time between two samples. For each, a host goes silent in a copy of the cluster, and
 /// drains in another.
 const SAMPLE_GAP: Nanos = 4 * SECOND;

@@ -39,7 +39,7 @@ struct Scope {
 }
 
 const NAMES: u8 = 3;
-const NOW: Duration = Duration::from_secs(3600);
+const NOW: Duration = Duration::from_hours(1);
 
 fn name(of: u8) -> NodeId {
     NodeId::new(format!("n{of}")).unwrap()

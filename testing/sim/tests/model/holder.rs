@@ -209,7 +209,7 @@ impl Model for Holders {
 
     fn init_states(&self) -> Vec<State> {
         let view = Arc::new(Self::initial_voters().view());
-        let now = Now::from(Duration::from_secs(3600));
+        let now = Now::from(Duration::from_hours(1));
         let hosts = (0..HOLDERS).map(|host| {
             let settings = Settings {
                 initial_voters: Vec::new(),

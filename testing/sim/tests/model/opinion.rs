@@ -28,7 +28,7 @@ use super::stubs::{LastProposal, NOTHING, Sees};
 
 const VOTERS: u8 = 3;
 const TICK: Duration = Duration::from_secs(1);
-const START: Duration = Duration::from_secs(3600);
+const START: Duration = Duration::from_hours(1);
 
 fn name(of: &str) -> NodeId {
     NodeId::new(of).unwrap()

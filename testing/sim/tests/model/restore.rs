@@ -26,7 +26,7 @@ use stateright::{Model, Property};
 use super::explore::{caught, holds, key};
 use super::stubs::{NOTHING, Sees};
 
-const NOW: Duration = Duration::from_secs(3600);
+const NOW: Duration = Duration::from_hours(1);
 const VOTER: usize = 0;
 const MEMBER: usize = 1;
 const ASKER: usize = 2;

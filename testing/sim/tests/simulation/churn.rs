@@ -105,7 +105,7 @@ fn rolling_replacements_leave_no_dead_member_on_offer() {
 #[test]
 fn a_suspected_member_is_not_offered_again_when_its_accusers_go() {
     let mut world = cluster(config(800).economy(), 8, Voters::None, 1);
-    world.run_for(Duration::from_secs(60));
+    world.run_for(Duration::from_mins(1));
     let mut suspected = BTreeSet::new();
     for victim in 1..22 {
         world.crash(victim);
@@ -295,7 +295,7 @@ fn a_partition_heals_after_both_sides_have_forgotten_each_other() {
     }
     (0..3).for_each(|host| world.crash(host));
     world.network.rules.push((0, Rule::Partition(vec![3, 4, 5])));
-    world.run_for(Duration::from_secs(1_800));
+    world.run_for(Duration::from_mins(30));
     assert_eq!([3, 10].map(|host| node(&world, host).members().count()), [3, 5]);
     world.network.rules.clear();
     world.run_for(Duration::from_secs(10));

@@ -20,7 +20,7 @@ fn is_raised(world: &World) -> bool {
         .filter_map(|host| world.view(host))
         .map(|view| view.cluster_version().get() == 2)
         .collect();
-    assert!(!raised.is_empty() && raised.windows(2).all(|two| two[0] == two[1]), "{raised:?}");
+    assert!(!raised.is_empty() && raised.array_windows().all(|[a, b]| a == b), "{raised:?}");
     raised[0]
 }
 
@@ -59,7 +59,7 @@ fn the_version_is_raised_once_nobody_was_away_for_long_enough() {
 #[test]
 fn a_level_that_is_held_is_raised_when_somebody_asks() {
     let mut world = cluster(config(100).raise_after(Duration::MAX));
-    world.run_for(Duration::from_secs(60));
+    world.run_for(Duration::from_mins(1));
     assert!(!is_raised(&world));
     let now = world.hosts[4].now(world.now);
     let node = world.hosts[4].node.as_mut().expect("it runs");

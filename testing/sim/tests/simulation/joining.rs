@@ -59,7 +59,7 @@ fn a_node_at_the_address_of_another_clusters_member_joins_its_own_seeds() {
         let sizes = |world: &World| [0, 4, 7].map(|host| pool(&world.hosts[host]).len());
         assert_eq!(sizes(&world), [3, 3, 1], "case {case}");
         world.network.rules.clear();
-        world.run_for(Duration::from_secs(60));
+        world.run_for(Duration::from_mins(1));
         // Without voters or keys, a seed's address or a member's name and address together make the
         // two clusters one.
         if has_voters || !(same_name || was_seed) {

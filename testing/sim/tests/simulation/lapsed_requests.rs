@@ -71,7 +71,7 @@ fn a_proposer_that_hears_nothing_does_not_hold_off_its_rivals() {
     let mut slow_before = default_cluster(4, 3, 1);
     slow_before.disks.slow = (0..3).map(|host| (host, 10 * SECOND)).collect();
     acquire(&mut slow_before, 3, "first");
-    slow_before.run_for(Duration::from_secs(60));
+    slow_before.run_for(Duration::from_mins(1));
     slow_before.disks.slow.clear();
     for world in [default_cluster(4, 3, 1), after_interrupted_decision(1), slow_before] {
         for deaf in 0..3 {

@@ -91,7 +91,7 @@ fn the_time_for_which_a_process_was_down_is_not_learnt() {
 fn one_partition_does_not_leave_a_good_network_slow() {
     // The sums over ten moments of the crash, which cover one heartbeat interval.
     let times = |mut world: World| {
-        world.run_for(Duration::from_secs(120));
+        world.run_for(Duration::from_mins(2));
         let mut sums = [0; 3];
         for _ in 0..10 {
             world.run_for(Duration::from_millis(10));

@@ -165,7 +165,7 @@ fn a_node_that_has_the_name_of_a_voter_and_another_disk_does_not_count_as_one() 
 #[test]
 fn so_do_followers_that_are_set_for_economy() {
     let mut world = cluster(config(100).economy(), 60);
-    world.run_for(Duration::from_secs(60));
+    world.run_for(Duration::from_mins(1));
     assert_all_read(&world, 0..60, Verdict::Alive);
-    assert_eq!(verdict_events(&mut world, Duration::from_secs(60)), 0);
+    assert_eq!(verdict_events(&mut world, Duration::from_mins(1)), 0);
 }

@@ -89,7 +89,7 @@ fn a_seed_that_does_not_answer_is_retried_for_ever_and_reported() {
     let rounds = all.iter().filter(|(_, e)| matches!(e, Event::SeedsSilent { .. })).count();
     assert!((25..60).contains(&rounds), "{rounds}");
     // An hour later a seed finally replies.
-    world.run_for(Duration::from_secs(3600));
+    world.run_for(Duration::from_hours(1));
     world.start(0, 1);
     world.drain(0);
     world.run_for(Duration::from_secs(5));

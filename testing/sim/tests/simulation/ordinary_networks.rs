@@ -109,9 +109,9 @@ fn members_on_wifi_are_hardly_ever_suspected() {
         let mut world = default_cluster(14, 0, seed);
         let network = OrdinaryNetwork::named("powersave").expect("a network");
         world.network.rules.push((0, Rule::Ordinary(network)));
-        world.run_for(Duration::from_secs(60));
+        world.run_for(Duration::from_mins(1));
         let before = suspicions(&world);
-        world.run_for(Duration::from_secs(240));
+        world.run_for(Duration::from_mins(4));
         total += suspicions(&world) - before;
     }
     assert!(total <= 2, "{total} in two hours");

@@ -29,7 +29,7 @@ fn incarnations(seed: u64, large: bool, backs_off: bool) -> (u64, bool) {
     let hears = rng.index(3);
     let deaf = (0..hosts).filter(|&host| host != lonely && host != hears && (large || host < 3));
     world.network.rules.push((0, Rule::OneWay(vec![lonely], deaf.collect())));
-    world.run_for(Duration::from_secs(3600));
+    world.run_for(Duration::from_hours(1));
     let incarnations = world.hosts[lonely].starts;
     world.network.rules.clear();
     world.run_for(Duration::from_secs(310));

@@ -78,7 +78,7 @@ fn in_the_economy_profile_all_know_within_an_interval_of_the_first_suspicion() {
     let (step, mut slowest) = (Duration::from_millis(10), Duration::ZERO);
     for (seed, nodes) in (1..=10).flat_map(|seed| [(seed, 20), (seed, 50)]) {
         let mut world = acquainted_by(config(100).economy(), nodes, seed, &mut |_, _| ());
-        world.run_for(Duration::from_secs(60));
+        world.run_for(Duration::from_mins(1));
         let killed = (nodes - 1, world.hosts[nodes - 1].id.clone());
         world.crash(killed.0);
         let knows = |world: &World, host: usize| {
@@ -135,7 +135,7 @@ fn a_node_that_dies_with_its_neighbours_gets_a_tombstone() {
     for index in (0..120).filter(|index| index % 6 != 0 && *index > 4) {
         world.crash(index);
     }
-    world.run_for(Duration::from_secs(60));
+    world.run_for(Duration::from_mins(1));
     let view = world.view(0).expect("a view");
     let dead = world.hosts[..120].iter().filter(|host| host.node.is_none());
     let listed: Vec<&NodeId> =

@@ -119,7 +119,7 @@ fn loss_delays_detection_but_does_not_prevent_it() {
 fn idle_nodes_spend_at_most_twelve_kilobytes_a_second() {
     let mut world = cluster(1, 20);
     let before = world.network.stats;
-    world.run_for(Duration::from_secs(60));
+    world.run_for(Duration::from_mins(1));
     let spent = |a: u64, b: u64| (b - a) as f64 / 60.0 / HOSTS as f64;
     let bytes = spent(before.bytes, world.network.stats.bytes);
     let datagrams = spent(before.datagrams, world.network.stats.datagrams);
@@ -229,7 +229,7 @@ fn the_economy_profile_declares_no_node_dead_under_loss() {
     for seed in 0..5 {
         let mut world = thrifty(200 + seed);
         world.network.rules.push((0, Rule::Loss(0.3)));
-        world.run_for(Duration::from_secs(300));
+        world.run_for(Duration::from_mins(5));
         let view = world.view(0).expect("founded");
         println!("economy, 30 % loss: {} views, {} dead", view.epoch.get(), view.tombstones.len());
         assert_eq!(view.tombstones.len(), 0);

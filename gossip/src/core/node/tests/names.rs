@@ -68,7 +68,7 @@ fn a_copied_configuration_ends_no_running_node() {
         (1..=count).for_each(|at| drop(net.events_at(at)));
         let copy = copy_of(1, incarnation);
         net.start(99, copy.clone(), None);
-        net.run(Duration::from_secs(60));
+        net.run(Duration::from_mins(1));
         for at in 1..=count {
             assert!(net.knows(at, &identity(1)) && !net.knows(at, &copy), "node {at} of {count}");
         }
@@ -101,7 +101,7 @@ fn a_rebuilt_node_rejoins_once_its_previous_incarnation_is_silent() {
     // its previous incarnation.
     for (at, count) in [(2, 2), (99, 2), (2, 3), (99, 3), (99, 12)] {
         let mut net = Cluster::of(count);
-        net.run(Duration::from_secs(60));
+        net.run(Duration::from_mins(1));
         net.hosts.remove(1);
         net.run(Duration::from_secs(1));
         net.start(at, copy_of(2, Incarnation::FIRST), None);
@@ -124,7 +124,7 @@ fn two_clusters_stay_apart_even_if_a_node_knows_both() {
     net.start(1, identity(1), Some(1));
     net.start(2, identity(2), Some(2));
     net.start(3, identity(3), None);
-    net.run(Duration::from_secs(60));
+    net.run(Duration::from_mins(1));
     assert!(!net.knows(1, &identity(2)) && !net.knows(2, &identity(1)));
     let known = [1, 2].map(|at| net.knows(at, &identity(3)));
     assert!(

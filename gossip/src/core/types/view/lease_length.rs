@@ -15,7 +15,7 @@ impl LeaseLength {
     pub const MIN: Duration = Duration::from_millis(50);
     /// The longest length. It bounds how long a failover, and a voter's wait after a restart, can
     /// take.
-    pub const MAX: Duration = Duration::from_secs(600);
+    pub const MAX: Duration = Duration::from_mins(10);
 
     /// Creates a lease length in whole milliseconds, clamped to the valid range.
     pub fn clamped(length: Duration) -> Self {

@@ -106,7 +106,7 @@ fn what_is_said_about_clocks_is_written_as_documented() {
 #[test]
 fn what_is_said_about_the_store_is_written_as_documented() {
     let pending = |wait| Event::TakeoverPending { by: id("n2"), wait, record_lost: false };
-    let minute = Duration::from_secs(60);
+    let minute = Duration::from_mins(1);
     for (event, name, fields) in [
         (
             Event::StoreFailed { error: crate::store::StoreError::new("no\nroute") },

@@ -125,7 +125,7 @@ impl Leases {
     /// The initial state.
     pub fn begin(&self) -> State {
         let view = Arc::new(self.initial_voters.view());
-        let now = Now::from(Duration::from_secs(3600));
+        let now = Now::from(Duration::from_hours(1));
         let disks = self.scope.disks.len();
         let hosts = (0..(disks + self.outsiders().count()) as u8).map(|host| {
             let member = self

@@ -24,8 +24,8 @@ impl Leases {
                 )
             }),
             Property::always("S2: death is for ever", |_, state: &State| {
-                state.chain.windows(2).all(|pair| {
-                    let (before, after) = (&pair[0].view, &pair[1].view);
+                state.chain.array_windows().all(|[before, after]| {
+                    let (before, after) = (&before.view, &after.view);
                     before
                         .tombstones
                         .iter()

@@ -31,4 +31,4 @@ pub fn owner(id: NodeId) -> Identity {
     }
 }
 
-pub const NOW: Duration = Duration::from_secs(3600);
+pub const NOW: Duration = Duration::from_hours(1);

@@ -116,7 +116,7 @@ fn the_embedded_engine_grows_its_voters_and_replaces_only_those_that_stay_away()
     assert_eq!(voters(&world), ["n0", "n1", "n4"]);
 
     world.crash(1);
-    world.run_for(Duration::from_secs(60));
+    world.run_for(Duration::from_mins(1));
     assert_eq!(voters(&world), ["n0", "n1", "n4"], "their number never shrinks");
 }
 

@@ -23,7 +23,7 @@ use crate::core::types::view::{
 /// A request for other voters or for a higher cluster version expires after this time, so that it
 /// cannot take effect when the operator no longer expects it. It leaves time for a candidate to
 /// start, or for a voter to restart.
-const REQUEST_TIMEOUT: Duration = Duration::from_secs(60);
+const REQUEST_TIMEOUT: Duration = Duration::from_mins(1);
 /// It is denied so many ballot timeouts after it was last sent. A voter keeps a request for eight,
 /// and its proposal for eight more.
 const DENIAL_DELAY_TIMEOUTS: u32 = 16;

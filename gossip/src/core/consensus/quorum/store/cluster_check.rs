@@ -11,7 +11,7 @@ use crate::core::types::view::{ClusterId, View};
 /// The longest time for which a node waits for the voters to write a deleted record again. Running
 /// voters read ten times or more in that time. A longer wait would keep a misconfigured node
 /// running (K8).
-const WAIT_MAX: Duration = Duration::from_secs(60);
+const WAIT_MAX: Duration = Duration::from_mins(1);
 
 #[derive(Debug, Clone, Default)]
 pub(super) struct ClusterCheck {

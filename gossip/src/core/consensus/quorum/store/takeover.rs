@@ -25,7 +25,7 @@ const UNOPPOSED_PERIODS: u32 = 2;
 /// The longest time for which a node makes no claim after it has seen one removed. It is the
 /// default grace period. Less would let a node that is cut off write more often, and more would
 /// delay a real takeover (K3).
-const CLAIM_PAUSE_MAX: Duration = Duration::from_secs(60);
+const CLAIM_PAUSE_MAX: Duration = Duration::from_mins(1);
 /// The highest epoch that a wall clock can cause, so that a wrong clock leaves half of the range.
 const CLOCK_EPOCH_MAX: u64 = Epoch::MAX.get() / 2;
 

@@ -15,7 +15,7 @@ use crate::core::failure_detection::heartbeats::probes::schedule::missed_at;
 use crate::core::types::identity::{BootId, Key};
 
 /// Two outages of this node within this time show that its own link is bad.
-const RECURS_WITHIN: Duration = Duration::from_secs(3600);
+const RECURS_WITHIN: Duration = Duration::from_hours(1);
 
 #[derive(Debug, Clone, Default)]
 pub(crate) struct FormerLinks {

@@ -80,7 +80,7 @@ fn what_is_late_wakes_the_thread_and_does_not_keep_it() {
     bench.send(0, 1, "late");
     assert_eq!(bench.heard(1), Some("late".into()));
     assert!(sent.elapsed() >= delay);
-    bench.wanted.set(Links::fine(2).everywhere(Impairment::Delay(Duration::from_secs(3600))));
+    bench.wanted.set(Links::fine(2).everywhere(Impairment::Delay(Duration::from_hours(1))));
     bench.send(0, 1, "later");
     drop(bench.stop);
     assert!(bench.thread.join().unwrap().is_ok());

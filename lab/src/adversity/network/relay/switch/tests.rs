@@ -27,7 +27,7 @@ fn sent(switch: &mut Switch, count: u32) -> Vec<(u32, Duration)> {
         hear(switch, now);
         assert!(switch.take(now, LINK, &number.to_be_bytes()));
     }
-    hear(switch, begun + APART * count + Duration::from_secs(3600));
+    hear(switch, begun + APART * count + Duration::from_hours(1));
     assert_eq!((switch.due(), switch.under_way_bytes), (None, 0), "all has arrived or is lost");
     arrived
 }
@@ -66,7 +66,7 @@ fn so_many_are_lost_as_was_asked() {
 fn bursts_lose_as_much_as_was_asked_and_in_a_row() {
     let arrived = sent(&mut switch(Impairment::Burst { loss: 0.2, length: 8.0 }), 40_000);
     let gaps: Vec<u32> =
-        arrived.windows(2).map(|two| two[1].0 - two[0].0 - 1).filter(|gap| *gap > 0).collect();
+        arrived.array_windows().map(|[a, b]| b.0 - a.0 - 1).filter(|gap| *gap > 0).collect();
     let lost = f64::from(gaps.iter().sum::<u32>());
     assert!((0.17..0.23).contains(&(lost / 40_000.0)), "{lost}");
     let mean = lost / gaps.len() as f64;
