@@ -102,7 +102,9 @@ pub(crate) fn merge(
     }
     intervals_ns.sort_unstable();
     let Some(&interval_ns) = intervals_ns.get(intervals_ns.len() / 2) else {
-        return Err(refusal("no client has more than one heartbeat"));
+        return Err(refusal(
+            "no client has more than one heartbeat, so check that `client` is only its name",
+        ));
     };
     let found_ns = interval_ns.cast_signed();
     if let Some(given_ns) = hints.interval_ns().filter(|ns| ns.abs_diff(found_ns) > interval_ns / 4)
@@ -165,7 +167,7 @@ fn check_clock(host: &Host) -> Result<(), ParseError> {
     let backward = steps().filter(|(back_ns, _)| *back_ns > 0).count();
     match steps().find(|(back_ns, _)| *back_ns > DISORDER_MAX_NS) {
         Some((back_ns, line)) if 20 * backward < host.records.len() => {
-            Err(Fault::ClockSetBack { back_ns }.at(line))
+            Err(Fault::TimeGoesBack { back_ns }.at(line))
         }
         _ => Ok(()),
     }

@@ -135,16 +135,51 @@ pub enum Fault {
         read: String,
     },
     /// A row of a log of requests that cannot be placed in time.
+    #[error("{why}; name the columns, as in --columns sent=START,rtt_ms=ELAPSED")]
+    NoRequest {
+        /// What it lacks.
+        why: &'static str,
+    },
+    /// Too short a log of requests to judge.
     #[error(
-        "this request has no time, or its response is earlier than it; name the columns, as in \
-         --columns sent=START,rtt_ms=ELAPSED"
+        "the file ends after {found} responses, and {needed} are needed; record for longer, or \
+         check any value of --ok"
     )]
-    NoRequest,
-    /// A log of requests without any response time.
+    FewResponses {
+        /// The requests that have a response.
+        found: usize,
+        /// The least that are enough.
+        needed: usize,
+    },
+    /// Timestamps that are all the same.
     #[error(
-        "no request has a response time; name its column, as in --columns sent=START,rtt_ms=ELAPSED"
+        "all rows have the same time as this one, {at}; use --columns or --pattern to take the \
+         time from a value that changes"
     )]
-    NoResponseTimes,
+    ConstantTime {
+        /// That time.
+        at: String,
+    },
+    /// A period that cannot be found in the file.
+    #[error(
+        "--from or --to does not fit, as the file is from {first} to {last}; give a time between \
+         these, in the same form"
+    )]
+    PeriodOutside {
+        /// The earliest time of the file.
+        first: String,
+        /// Its latest time.
+        last: String,
+    },
+    /// The same, because the order of day and month is not known.
+    #[error(
+        "--from and --to need to know the date, but `{found}` could be two; give the order of day \
+         and month with --time-format, as in '%d/%m/%Y %T%.f' or '%m/%d/%Y %T%.f'"
+    )]
+    PeriodUnclear {
+        /// The first timestamp, or its line, shortened.
+        found: String,
+    },
     /// A file that cannot be replayed as the log of a server.
     #[error("{why}; a log of clients needs a time of arrival and a client in each row or line")]
     NoClients {
@@ -193,6 +228,15 @@ pub enum Fault {
         /// The cell or the line, shortened.
         found: String,
     },
+    /// A timestamp that `--time-format` does not describe, or only in part.
+    #[error(
+        "`{found}` does not fit --time-format; correct the row, or the option, in which %T%.f is a \
+         time with seconds and any fraction"
+    )]
+    FormatUnfit {
+        /// The timestamp, shortened.
+        found: String,
+    },
     /// A sender whose interval was changed.
     #[error(
         "the interval changes here from {} to {}, and a replay needs a single one; use --from or \
@@ -233,6 +277,18 @@ pub enum Fault {
         found_ns: i64,
         /// The interval that was given.
         given_ns: i64,
+    },
+    /// Arrivals that often follow each other sooner than the interval allows.
+    #[error(
+        "rows often come {} apart, as here, and seldom {}; a sender that reports only changes \
+         cannot be replayed, so record a row for each report, or else correct --interval",
+        duration(*found_ns), duration(*interval_ns)
+    )]
+    ShorterInterval {
+        /// The time between many of the arrivals.
+        found_ns: i64,
+        /// The interval that was given or measured.
+        interval_ns: i64,
     },
     /// Two heartbeats have the same sequence number.
     #[error(
@@ -427,6 +483,23 @@ pub enum Fault {
         /// All heartbeats.
         all: usize,
     },
+    /// The same, because rows are missing for a long time.
+    #[error(
+        "no row was written for {} before this one, so {} of {} heartbeats would be lost; if the \
+         logger was stopped or the link was down, choose one part with --from '{at}' or \
+         --to '{at}'",
+        duration(*gap_ns), grouped(*lost), grouped(*all)
+    )]
+    LongGap {
+        /// The length of the longest gap.
+        gap_ns: i64,
+        /// The time at which it ends.
+        at: String,
+        /// The lost heartbeats.
+        lost: usize,
+        /// All heartbeats.
+        all: usize,
+    },
     /// Too short a recording to judge.
     #[error("only {found} heartbeats arrive, and {needed} are needed; record for longer")]
     TooFew {
@@ -437,10 +510,11 @@ pub enum Fault {
     },
     /// Timestamps that go back.
     #[error(
-        "the time goes back by {}, as if the clock was set; cut the file before this line",
+        "the time goes back by {}; if the rows are out of order, sort them by time, and if the \
+         clock was set back, as at the end of daylight saving time, cut the file before this line",
         duration(*back_ns)
     )]
-    ClockSetBack {
+    TimeGoesBack {
         /// By how much.
         back_ns: i64,
     },
@@ -480,7 +554,9 @@ impl TraceError {
         Some(match fault {
             Fault::OptionsNeeded { options, .. } => options.clone(),
             Fault::UnitNeeded { .. } => "--unit UNIT".into(),
-            Fault::DateUnclear { .. } => "--time-format 'FORMAT'".into(),
+            Fault::DateUnclear { .. } | Fault::PeriodUnclear { .. } => {
+                "--time-format 'FORMAT'".into()
+            }
             Fault::IntervalChanged { at, .. } => format!("--from '{at}' --interval TIME"),
             Fault::IntervalNeeded { .. } | Fault::NoSendTimes { .. } | Fault::Bursts { .. } => {
                 "--interval TIME".into()

@@ -72,7 +72,7 @@ impl FromStr for Columns {
     }
 }
 
-/// A regular expression whose named groups are roles, such as `from (?<client>\S+)`.
+/// A regular expression whose named groups are roles, such as `from (?<client>.+)`.
 #[derive(Debug, Clone)]
 pub struct Pattern {
     pub(crate) regex: Regex,

@@ -2,7 +2,7 @@
 //!
 //! Every file takes the same path. `text` turns its bytes into lines. One of the `formats` turns
 //! the lines into `records`, a list for each host. `series` turns each list into a [`Recording`],
-//! or `clients` merges all of them into a [`ClientLog`], or `requests` into a list of [`Request`]s.
+//! or `clients` merges all of them into a [`ClientLog`], or `requests` into a [`RequestLog`].
 //! Whatever a step leaves out or assumes goes into the `notes`.
 //!
 //! A [`Trace`] that was read is well formed: sequence numbers and send times increase, and nothing
@@ -34,10 +34,11 @@ pub use clients::{ClientArrival, ClientLog};
 pub use error::{Fault, TraceError};
 pub use hints::{Columns, Hints, Pattern};
 pub use load::{
-    Loaded, Reading, directory, file, from_bytes, load, read, recording, recordings, requests,
+    Loaded, directory, file, from_bytes, load, load_requests, read, recording, recordings, requests,
 };
 pub use number::Unit;
 pub use period::Moment;
-pub use requests::Request;
+pub use reading::Reading;
+pub use requests::{Request, RequestLog};
 pub use stamp::TimeFormat;
 pub use trace::{ARRIVALS_MIN, Calendar, Nature, Recording, Row, Trace};

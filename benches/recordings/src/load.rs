@@ -9,8 +9,9 @@ use crate::clients::{self, ClientLog};
 use crate::error::{ParseError, TraceError};
 use crate::hints::Hints;
 use crate::readable::{losses, printable};
-use crate::records::Contents;
-use crate::requests::{self, Request};
+use crate::reading::Reading;
+use crate::records::{Contents, Timing};
+use crate::requests::{self, Request, RequestLog};
 use crate::text::{FILE_MIB_MAX, check_size};
 use crate::trace::{Recording, Trace};
 use crate::{formats, reading, series};
@@ -36,15 +37,6 @@ pub enum Loaded {
     Clients(ClientLog),
 }
 
-/// What was read from a file, for the user to check.
-#[derive(Debug, Clone)]
-pub struct Reading {
-    /// The first rows as they were understood.
-    pub first_rows: Vec<String>,
-    /// The number of heartbeats, senders, losses and skipped lines.
-    pub totals: String,
-}
-
 /// Like [`recordings`], but reads the log of a server as a whole.
 ///
 /// # Errors
@@ -63,6 +55,9 @@ pub(crate) fn loaded(
 ) -> Result<(Loaded, Reading), ParseError> {
     let first_rows = reading::first_rows(&contents);
     let (senders, skipped) = (contents.hosts.len(), contents.notes.skipped());
+    let may_be_requests = contents.format.is_declared
+        && matches!(contents.format.timing, Timing::RoundTrips(_))
+        && contents.records().any(|record| record.at_ns.is_some() && record.delay_ns > Some(0));
     let hints = &mut hints.clone();
     // A server with a single client is a link, and its log need not state the interval either.
     if let ([only], true, None) = (&contents.hosts[..], contents.is_of_server, hints.interval) {
@@ -70,8 +65,8 @@ pub(crate) fn loaded(
         contents.notes.add("one client, read as a link with its mean interval".into());
     }
     let (loaded, heartbeats, lost) = if (contents.is_of_server && senders != 1) || hints.clients {
-        let records = contents.hosts.iter().flat_map(|host| &host.records);
-        let lost = losses(records.filter(|record| record.delay_ns.is_none()).count(), false);
+        let lost =
+            losses(contents.records().filter(|record| record.delay_ns.is_none()).count(), false);
         let log = clients::merge(contents, name, hints)?;
         let heartbeats = log.arrivals.len();
         (Loaded::Clients(log), heartbeats, lost)
@@ -84,10 +79,8 @@ pub(crate) fn loaded(
         );
         (Loaded::Hosts(all), heartbeats, lost)
     };
-    Ok((
-        loaded,
-        Reading { first_rows, totals: reading::totals(heartbeats, senders, &lost, skipped) },
-    ))
+    let totals = reading::totals(heartbeats, senders, &lost, skipped);
+    Ok((loaded, Reading { first_rows, totals, may_be_requests }))
 }
 
 /// Reads a file that is about one host.
@@ -119,15 +112,22 @@ pub fn file(path: &Path) -> Result<Trace, TraceError> {
     read(path, &Hints::default()).map(|(trace, _)| trace)
 }
 
-/// Reads a log of requests. There is at least one, and they are in the order of sending.
+/// Reads a log of requests. At least [`ARRIVALS_MIN`](crate::ARRIVALS_MIN) have a response.
 ///
 /// # Errors
 ///
-/// As [`recordings`], and if the file has no times or no response times.
+/// As [`recordings`], and if the file has no times or too few response times.
+pub fn load_requests(path: &Path, hints: &Hints) -> Result<(RequestLog, Reading), TraceError> {
+    open(path).and_then(|file| requests::read(file, hints)).map_err(|error| in_file(error, path))
+}
+
+/// Like [`load_requests`], for the requests alone.
+///
+/// # Errors
+///
+/// As [`load_requests`].
 pub fn requests(path: &Path, hints: &Hints) -> Result<Vec<Request>, TraceError> {
-    contents(path, hints)
-        .and_then(|contents| requests::in_order(&contents))
-        .map_err(|error| in_file(error, path))
+    load_requests(path, hints).map(|(log, _)| log.requests)
 }
 
 /// Like [`file()`], for a file that is built into a program.

@@ -3,8 +3,7 @@
 use std::str::FromStr;
 
 use crate::error::{Fault, ParseError};
-use crate::number::{SECOND_NS, Style, Unit};
-use crate::readable::moment;
+use crate::number::{SECOND_NS, Style, Unit, is_unix_time};
 use crate::records::{Contents, Record};
 use crate::stamp::{Clock, Stamp};
 
@@ -23,8 +22,8 @@ impl FromStr for Moment {
         let unit = Unit::of_time_since_1970(text, Style::PLAIN).map_or(SECOND_NS, Unit::ns);
         let ns = Style::PLAIN.scaled(text, unit);
         let ns = ns.or_else(|| date(text)).or_else(|| date(&format!("{text} 00:00")));
-        let wanted =
-            "give a date such as 2026-03-01 or 2026-03-01T12:00:00, or a number of seconds";
+        let wanted = "give a date with the year first, such as 2026-03-01 or \
+                      2026-03-01T12:00:00, or a number of seconds";
         ns.map(Self).ok_or_else(|| wanted.into())
     }
 }
@@ -41,15 +40,25 @@ pub(crate) fn cut(
     }
     let period = from.map_or(i64::MIN, |it| it.0)..to.map_or(i64::MAX, |it| it.0);
     let is_within = |record: &Record| record.at_ns.is_some_and(|ns| period.contains(&ns));
-    let records = || contents.hosts.iter().flat_map(|host| &host.records);
-    if !records().any(is_within) {
-        let times = || records().filter_map(|record| record.at_ns);
-        let shown = |ns| moment(ns, !contents.clock.is_local());
-        let why = match times().min().zip(times().max()) {
-            Some((first, last)) => format!("the file is from {} to {}", shown(first), shown(last)),
-            None => "the file has no timestamps".into(),
+    let times = || contents.records().filter_map(|record| record.at_ns);
+    let Some((first_ns, last_ns)) = times().min().zip(times().max()) else {
+        let (option, why) = ("--from or --to".into(), "the file has no timestamps".into());
+        return Err(Fault::OptionUnused { option, why }.at(1_u64));
+    };
+    // Any date is later than all of a file whose times do not count from 1970.
+    let is_date = [from, to].into_iter().flatten().any(|it| is_unix_time(it.0));
+    if (is_date && !is_unix_time(first_ns) && !is_unix_time(last_ns))
+        || !contents.records().any(is_within)
+    {
+        let fault = match contents.clock.unclear_date() {
+            Some(found) => Fault::PeriodUnclear { found: found.into() },
+            None => Fault::PeriodOutside {
+                first: contents.moment(first_ns),
+                last: contents.moment(last_ns),
+            },
         };
-        return Err(Fault::OptionUnused { option: "--from or --to".into(), why }.at(1_u64));
+        let timed = contents.records().filter(|record| record.at_ns.is_some());
+        return Err(fault.at(timed.map(|record| record.line).min().unwrap_or(1)));
     }
     let mut left_out = 0;
     for host in &mut contents.hosts {
@@ -62,6 +71,6 @@ pub(crate) fn cut(
         host.first_arrival.take_if(|_| records.iter().all(|record| record.delay_ns.is_none()));
     }
     contents.hosts.retain(|host| !host.records.is_empty());
-    contents.notes.count("heartbeats left out by --from or --to", left_out);
+    contents.notes.count("rows left out by --from or --to", left_out);
     Ok(())
 }

@@ -6,6 +6,17 @@ use crate::records::{Contents, Host, Numbers, Record, Stamped, Timing};
 
 const ROWS_SHOWN: usize = 3;
 
+/// What was read from a file, for the user to check.
+#[derive(Debug, Clone)]
+pub struct Reading {
+    /// The first rows as they were understood.
+    pub first_rows: Vec<String>,
+    /// The number of heartbeats, senders, losses and skipped lines.
+    pub totals: String,
+    /// Whether it was read as heartbeats, but has round trips that may be those of requests.
+    pub may_be_requests: bool,
+}
+
 /// The first rows of a file as they were understood, each in a line.
 pub(crate) fn first_rows(contents: &Contents) -> Vec<String> {
     let mut rows: Vec<(&Host, &Record)> = Vec::new();

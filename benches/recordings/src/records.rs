@@ -3,11 +3,12 @@
 use std::borrow::Cow;
 use std::collections::HashMap;
 
-use crate::error::Fault;
+use crate::error::{Fault, ParseError};
 use crate::notes::Notes;
 use crate::numbering::Numbering;
-use crate::readable::quoted;
+use crate::readable::{moment, quoted};
 use crate::stamp::Clock;
+use crate::trace::ARRIVALS_MIN;
 
 /// The most heartbeats of a file, lost ones included: over a day at an interval of 10 ms.
 pub(crate) const HEARTBEATS_MAX: usize = 10_000_000;
@@ -152,6 +153,28 @@ impl Contents {
             name.to_ascii_lowercase().into()
         } else {
             name.into()
+        }
+    }
+
+    /// The records about all hosts.
+    pub(crate) fn records(&self) -> impl Iterator<Item = &Record> {
+        self.hosts.iter().flat_map(|host| &host.records)
+    }
+
+    /// A timestamp of this file, as `--from` takes it.
+    pub(crate) fn moment(&self, ns: i64) -> String {
+        moment(ns, !self.clock.is_local())
+    }
+
+    /// Refuses a time that never changes, such as the start of a query. A few rows may share a
+    /// coarse timestamp.
+    pub(crate) fn check_times_change(&self) -> Result<(), ParseError> {
+        let times = || self.records().filter_map(|record| Some((record.at_ns?, record.line)));
+        match times().next() {
+            Some((ns, line)) if times().all(|it| it.0 == ns) && times().count() >= ARRIVALS_MIN => {
+                Err(Fault::ConstantTime { at: self.moment(ns) }.at(line))
+            }
+            _ => Ok(()),
         }
     }
 

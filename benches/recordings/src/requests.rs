@@ -1,7 +1,15 @@
 //! Reads a file as a log of requests, which may overlap and need not be in order.
 
+use std::io::Read;
+
 use crate::error::{Fault, ParseError};
+use crate::hints::Hints;
+use crate::number::DAY_NS;
+use crate::readable::grouped;
+use crate::reading::Reading;
 use crate::records::{Contents, Stamped, Timing};
+use crate::trace::ARRIVALS_MIN;
+use crate::{formats, reading};
 
 /// One request of a log.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -12,25 +20,69 @@ pub struct Request {
     pub response_ns: Option<u64>,
 }
 
-/// The requests to all hosts, in the order in which they were sent.
-pub(crate) fn in_order(contents: &Contents) -> Result<Vec<Request>, ParseError> {
+/// A log of requests, and how it was read.
+#[derive(Debug, Clone)]
+pub struct RequestLog {
+    /// The requests to all hosts, in the order in which they were sent.
+    pub requests: Vec<Request>,
+    /// How the file was read, in one line.
+    pub how: String,
+}
+
+/// Reads a file. As in the log of a server, a row whose status does not count is skipped: a request
+/// that fails has neither timed out nor shown how long a response takes.
+pub(crate) fn read(
+    file: impl Read + 'static,
+    hints: &Hints,
+) -> Result<(RequestLog, Reading), ParseError> {
+    let mut contents = formats::read(file, &Hints { clients: true, ..hints.clone() })?;
+    let requests = in_order(&contents)?;
+    if contents.format.timing == Timing::RoundTrips(None) {
+        let remark =
+            "timestamps read as the time of the response (the role `sent` is for its start)";
+        contents.notes.add(remark.into());
+    }
+    if contents.hosts.len() > 1 {
+        contents.notes.count("hosts or clients replayed as one series", contents.hosts.len());
+    }
+    let totals = format!(
+        "requests: {}; without a response: {}; lines skipped: {}",
+        grouped(requests.len()),
+        grouped(requests.iter().filter(|request| request.response_ns.is_none()).count()),
+        grouped(contents.notes.skipped())
+    );
+    let reading =
+        Reading { first_rows: reading::first_rows(&contents), totals, may_be_requests: false };
+    let how = format!("{}{}", contents.format.name, contents.notes);
+    Ok((RequestLog { requests, how }, reading))
+}
+
+fn in_order(contents: &Contents) -> Result<Vec<Request>, ParseError> {
     let stamped = match contents.format.timing {
         Timing::RoundTrips(stamped) => stamped.unwrap_or(Stamped::OnArrival),
         Timing::Exact | Timing::Arrivals => Stamped::OnSending,
     };
     let mut requests = Vec::new();
-    for record in contents.hosts.iter().flat_map(|host| &host.records) {
+    for record in contents.records() {
+        let refusal = |why| Fault::NoRequest { why }.at(record.line);
         // A request without a response has only the time of its row.
         let sent_ns = record.sent_ns(stamped).or(record.at_ns);
-        let response_ns = record.delay_ns.map(u64::try_from).transpose();
-        let (Some(sent_ns), Ok(response_ns)) = (sent_ns, response_ns) else {
-            return Err(Fault::NoRequest.at(record.line));
-        };
-        requests.push((sent_ns, response_ns));
+        let sent_ns = sent_ns.ok_or_else(|| refusal("this request has no time"))?;
+        if record.delay_ns.is_some_and(|ns| !(0..=DAY_NS).contains(&ns)) {
+            return Err(refusal("this response comes before its request, or over a day after it"));
+        }
+        requests.push((sent_ns, record.delay_ns.map(i64::cast_unsigned)));
     }
-    if requests.iter().all(|(_, response_ns)| response_ns.unwrap_or(0) == 0) {
-        return Err(Fault::NoResponseTimes.at(contents.last_line));
+    let responses_ns = || requests.iter().filter_map(|(_, response_ns)| *response_ns);
+    let found = responses_ns().count();
+    if found < ARRIVALS_MIN {
+        return Err(Fault::FewResponses { found, needed: ARRIVALS_MIN }.at(contents.last_line));
     }
+    if responses_ns().all(|ns| ns == 0) {
+        let why = "no request has a response time above 0";
+        return Err(Fault::NoRequest { why }.at(contents.last_line));
+    }
+    contents.check_times_change()?;
     // The response time breaks ties, so that the order of the rows cannot matter.
     requests.sort_unstable();
     let first_ns = requests.first().map_or(0, |(sent_ns, _)| *sent_ns);

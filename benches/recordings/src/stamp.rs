@@ -339,7 +339,12 @@ fn day(date: civil::Date) -> Option<i64> {
 
 /// The form of a file's timestamps, in the notation of `strptime`, such as `%d.%m.%y %H:%M`.
 #[derive(Debug, Clone)]
-pub struct TimeFormat(String);
+pub struct TimeFormat {
+    /// The format with a decimal comma, if it has `%.f`, and then as it was given.
+    forms: Vec<String>,
+    /// The marks that would begin a finer part of the time than the format ends with.
+    finer_marks: &'static [char],
+}
 
 impl FromStr for TimeFormat {
     type Err = String;
@@ -349,25 +354,38 @@ impl FromStr for TimeFormat {
         example.set_offset(Some(Offset::UTC));
         let written = example.to_string(text);
         let read = written.and_then(|written| BrokenDownTime::parse(text, written));
-        match Stamp::of_parts(&read.map_err(|error| error.to_string())?) {
-            Some(_) => Ok(Self(text.into())),
-            None => Err("give a time of day, with or without a date, as in %d.%m.%y %H:%M".into()),
+        if Stamp::of_parts(&read.map_err(|error| error.to_string())?).is_none() {
+            return Err("give a time of day, with or without a date, as in %d.%m.%y %T%.f".into());
         }
+        let mut forms = vec![text.replace("%.f", ",%f"), text.into()];
+        forms.dedup();
+        let ends_with = |ends: &[&str]| ends.iter().any(|end| text.ends_with(end));
+        let finer_marks: &[char] = if ends_with(&["%M", "%R"]) {
+            &[':', '.']
+        } else if ends_with(&["%S", "%T", "%s", "f"]) {
+            &['.', ',']
+        } else {
+            &[]
+        };
+        Ok(Self { forms, finer_marks })
     }
 }
 
 impl TimeFormat {
     /// The timestamp that is the whole of `text`.
     pub(crate) fn parse(&self, text: &str) -> Option<Stamp> {
-        Stamp::of_parts(&BrokenDownTime::parse(&self.0, text).ok()?)
+        Stamp::of_parts(&self.forms.iter().find_map(|form| BrokenDownTime::parse(form, text).ok())?)
     }
 
-    /// The first timestamp in a line.
+    /// The first timestamp in a line. It includes any seconds or fraction that the format lacks, so
+    /// that [`parse`](Self::parse) fails instead of dropping them.
     pub(crate) fn find<'a>(&self, line: &'a str) -> Option<&'a str> {
         let after_words = line.match_indices(|c: char| !c.is_alphanumeric());
         let starts = after_words.map(|(place, mark)| place + mark.len());
         [0].into_iter().chain(starts).find_map(|start| {
-            let (_, rest) = prefix(&self.0, &line[start..])?;
+            let (_, rest) = self.forms.iter().find_map(|form| prefix(form, &line[start..]))?;
+            let finer = rest.strip_prefix(self.finer_marks).map(digits);
+            let rest = finer.filter(|(number, _)| !number.is_empty()).map_or(rest, |it| it.1);
             Some(&line[start..line.len() - rest.len()])
         })
     }
@@ -380,6 +398,7 @@ pub(crate) struct Clock {
     day: i64,
     last: Option<(i64, Option<Date>)>,
     is_local: bool,
+    unclear_date: Option<String>,
 }
 
 impl Clock {
@@ -393,6 +412,11 @@ impl Clock {
         self.is_local
     }
 
+    /// The text of the first timestamp, if its day and month could be swapped.
+    pub(crate) fn unclear_date(&self) -> Option<&str> {
+        self.unclear_date.as_deref()
+    }
+
     /// The time of `stamp`, which was found in `text`.
     pub(crate) fn ns(&mut self, stamp: Stamp, text: &str) -> Result<i64, Fault> {
         let (ns, date) = match stamp {
@@ -403,6 +427,9 @@ impl Clock {
                 (ns, date)
             }
         };
+        if self.last.is_none() && date.is_some_and(|it| it.has_year && it.certain().is_none()) {
+            self.unclear_date = Some(quoted(text));
+        }
         self.day += match self.last {
             None => date.and_then(Date::certain).unwrap_or(0),
             Some((last_ns, last_date)) => {

@@ -89,6 +89,19 @@ impl Replay {
         SHORTEST..=self.longest
     }
 
+    /// How many of the first requests are not judged.
+    pub(super) fn warm_up(&self) -> usize {
+        self.warm_up
+    }
+
+    /// The response times that a concurrent replay judges, from the fastest to the slowest.
+    pub(super) fn judged_ns(&self) -> Vec<u64> {
+        let judged = self.requests.iter().skip(self.warm_up);
+        let mut responses_ns = Vec::from_iter(judged.filter_map(|request| request.response_ns));
+        responses_ns.sort_unstable();
+        responses_ns
+    }
+
     /// Replays all requests.
     pub fn score(&self, mut method: impl Method) -> Score {
         // For each waiting request: when it ends, its number, its wait, and whether it is answered.

@@ -6,3 +6,4 @@ mod allocations;
 mod gaps;
 mod page;
 mod record;
+mod requests;

@@ -18,7 +18,7 @@ use crate::error::{Fault, ParseError};
 use crate::hints::Hints;
 use crate::period;
 use crate::readable::{grouped, quoted};
-use crate::records::Contents;
+use crate::records::{Contents, Numbers};
 use crate::text::Lines;
 
 pub(crate) fn read(file: impl Read + 'static, hints: &Hints) -> Result<Contents, ParseError> {
@@ -48,10 +48,13 @@ pub(crate) fn read(file: impl Read + 'static, hints: &Hints) -> Result<Contents,
         contents.notes.add(format!("{what}: {}, first line {first}", grouped(count)));
     }
     contents.format = reader.finish(lines.may_be_cut(), &mut contents)?;
-    let mut records = contents.hosts.iter().flat_map(|host| &host.records);
-    if hints.time_format.is_some() && records.all(|record| record.at_ns.is_none()) {
+    if hints.time_format.is_some() && contents.records().all(|record| record.at_ns.is_none()) {
         let (option, why) = ("--time-format".into(), "no heartbeat has such a time".into());
         return Err(Fault::OptionUnused { option, why }.at(1_u64));
+    }
+    // With neither numbers nor times that change, a gap in the rows would vanish.
+    if contents.format.is_declared && contents.format.numbers == Numbers::Absent {
+        contents.check_times_change()?;
     }
     period::cut(&mut contents, hints.from, hints.to)?;
     Ok(contents)

@@ -4,6 +4,7 @@ use super::samples::{Sample, extend};
 use crate::error::{Fault, ParseError};
 use crate::number::median;
 use crate::records::Record;
+use crate::trace::ARRIVALS_MIN;
 
 /// How much a sender's real interval may differ from the given one because of clock drift.
 const DRIFT: f64 = 1e-3;
@@ -30,6 +31,9 @@ pub(crate) fn reconstruct(
         (lost_first..).zip(&mut samples).for_each(|(seq, sample)| sample.seq = seq);
     }
     check_interval(&samples, interval_ns)?;
+    if !numbered {
+        check_shorter_interval(&samples, interval_ns)?;
+    }
     let least_ns = interval_ns as f64 * (1.0 - DRIFT);
     for place in (1..samples.len()).rev() {
         let (next, this) = (samples[place], &mut samples[place - 1]);
@@ -67,4 +71,28 @@ fn check_interval(samples: &[Sample], interval_ns: i64) -> Result<(), ParseError
         _ => return Ok(()),
     };
     Err(Fault::IntervalWrong { found_ns, given_ns: interval_ns }.at(last.line))
+}
+
+/// Rejects arrivals of which a quarter or more keep to a shorter interval, and fewer to the given
+/// one. They would be read as a backlog, with delays that add up without any sign in the file. A
+/// real backlog arrives together, or is the exception.
+fn check_shorter_interval(samples: &[Sample], interval_ns: i64) -> Result<(), ParseError> {
+    if samples.len() < ARRIVALS_MIN {
+        return Ok(());
+    }
+    let gaps = || samples.windows(2).map(|pair| (pair[1].sent_ns - pair[0].sent_ns, pair[1].line));
+    let mut gaps_ns = Vec::from_iter(gaps().map(|(gap_ns, _)| gap_ns));
+    let quarter = gaps_ns.len() / 4;
+    let found_ns = *gaps_ns.select_nth_unstable(quarter).1;
+    let like =
+        |ns: i64| gaps().filter(move |(gap_ns, _)| gap_ns.abs_diff(ns) <= ns.unsigned_abs() / 4);
+    let is_shorter = (interval_ns / 10..=interval_ns / 3 * 2).contains(&found_ns) && found_ns > 0;
+    match like(found_ns).next() {
+        Some((_, line))
+            if is_shorter && like(found_ns).count() > like(interval_ns).count().max(quarter) =>
+        {
+            Err(Fault::ShorterInterval { found_ns, interval_ns }.at(line))
+        }
+        _ => Ok(()),
+    }
 }

@@ -2,7 +2,6 @@
 
 use crate::error::{Fault, ParseError};
 use crate::number::median;
-use crate::readable::moment;
 use crate::records::{Contents, Host, Numbers, Timing};
 
 /// The gaps are examined in blocks of this many. A block is steady if nearly all are alike.
@@ -74,6 +73,6 @@ pub(super) fn check(host: &Host, contents: &Contents) -> Result<(), ParseError> 
     let around = &gaps[(block - 1) * BLOCK..];
     let first = around.windows(3).position(|some| some.iter().all(|gap| is_like(gap, after_ns)));
     let Gap { from_ns, line, .. } = around[first.unwrap_or(BLOCK)];
-    let at = moment(from_ns, !contents.clock.is_local());
+    let at = contents.moment(from_ns);
     Err(Fault::IntervalChanged { before_ns, after_ns, at }.at(line))
 }

@@ -56,6 +56,7 @@ pub(crate) fn recordings(
         contents.notes.count(&what, short.len());
     }
     let file_how = format!("{}{}", contents.format.name, contents.notes);
+    let longest_gap = contents.format.is_declared.then(|| plausibility::longest_gap(&hosts));
     let mut recordings: Vec<Recording> = Vec::new();
     for host in hosts {
         let mut name = name.to_owned();
@@ -72,8 +73,8 @@ pub(crate) fn recordings(
         let recording = recording(host, name, &how, &contents, hints, &mut room)?;
         recordings.push(Recording { file_how: has_several.then(|| file_how.clone()), ..recording });
     }
-    if contents.format.is_declared {
-        plausibility::check_losses(&recordings, contents.last_line)?;
+    if let Some(gap) = longest_gap {
+        plausibility::check_losses(&recordings, gap, &contents)?;
     }
     Ok(recordings)
 }

@@ -102,7 +102,7 @@ fn number_by_time(
     for pair in records.windows(2) {
         let back_ns = stamp_ns(&pair[0]) - stamp_ns(&pair[1]);
         if back_ns > DISORDER_MAX_NS {
-            return Err(Fault::ClockSetBack { back_ns }.at(pair[1].line));
+            return Err(Fault::TimeGoesBack { back_ns }.at(pair[1].line));
         }
     }
     let resolution_ns = resolution::of(&records.iter().map(stamp_ns).collect::<Vec<_>>());

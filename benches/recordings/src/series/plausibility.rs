@@ -5,7 +5,7 @@ use crate::bursts;
 use crate::error::{Fault, ParseError};
 use crate::hints::Hints;
 use crate::number::{SECOND_NS, median};
-use crate::records::{Format, Host, Numbers, Record, Timing, is_timeout};
+use crate::records::{Contents, Format, Host, Numbers, Record, Timing, is_timeout};
 use crate::trace::Recording;
 
 const MILLISECOND_NS: i64 = 1_000_000;
@@ -15,6 +15,8 @@ const REPEATS_MIN: usize = 5;
 const ZEROS_IN_A_ROW: usize = 10;
 /// No logger has a shorter timeout.
 const TIMEOUT_MIN_NS: i64 = 100 * MILLISECOND_NS;
+/// A gap of so many intervals is worth naming as the cause of the losses.
+const GAP_INTERVALS_MIN: u64 = 100;
 
 pub(super) fn check_records(
     hosts: &[Host],
@@ -87,9 +89,48 @@ fn check_round_trips(records: &[Record]) -> Result<(), ParseError> {
     Ok(())
 }
 
-/// Rejects recordings in which nearly all heartbeats are lost.
-pub(super) fn check_losses(recordings: &[Recording], last_line: u64) -> Result<(), ParseError> {
+/// The longest time in which a host has no row.
+#[derive(Clone, Copy)]
+pub(super) struct LongestGap {
+    length_ns: i64,
+    /// The timestamp and the line of the row that ends it.
+    end: (i64, u32),
+    /// The rows of all hosts.
+    rows: usize,
+}
+
+pub(super) fn longest_gap(hosts: &[Host]) -> Option<LongestGap> {
+    let of_host = |host: &Host| {
+        let mut times =
+            Vec::from_iter(host.records.iter().filter_map(|it| Some((it.at_ns?, it.line))));
+        times.sort_unstable();
+        times.windows(2).map(|pair| (pair[1].0 - pair[0].0, pair[1])).max()
+    };
+    let (length_ns, end) = hosts.iter().filter_map(of_host).max()?;
+    Some(LongestGap { length_ns, end, rows: hosts.iter().map(|host| host.records.len()).sum() })
+}
+
+/// Rejects recordings in which nearly all heartbeats are lost. If most of those have no row, the
+/// message names the longest gap.
+pub(super) fn check_losses(
+    recordings: &[Recording],
+    gap: Option<LongestGap>,
+    contents: &Contents,
+) -> Result<(), ParseError> {
     let lost: usize = recordings.iter().map(|it| it.trace.lost()).sum();
     let all: usize = recordings.iter().map(|it| it.trace.rows.len()).sum();
-    if 10 * lost > 9 * all { Err(Fault::NearlyAllLost { lost, all }.at(last_line)) } else { Ok(()) }
+    if 10 * lost <= 9 * all {
+        return Ok(());
+    }
+    let interval_ns = recordings.iter().map(|it| it.trace.interval_ns()).min().unwrap_or(0);
+    // Numbers that count in large steps leave heartbeats out too, but no long gap.
+    let is_cause = |gap: &LongestGap| {
+        2 * gap.rows < lost && gap.length_ns.unsigned_abs() / GAP_INTERVALS_MIN > interval_ns
+    };
+    Err(match gap.filter(is_cause) {
+        Some(LongestGap { length_ns, end: (at_ns, line), .. }) => {
+            Fault::LongGap { gap_ns: length_ns, at: contents.moment(at_ns), lost, all }.at(line)
+        }
+        None => Fault::NearlyAllLost { lost, all }.at(contents.last_line),
+    })
 }

@@ -140,7 +140,7 @@ fn check_clock(samples: &[Sample], resolution_ns: i64) -> Result<(), ParseError>
     for pair in samples.windows(2) {
         let back_ns = pair[0].sent_ns - stamp_ns(&pair[1]);
         if back_ns > DISORDER_MAX_NS + resolution_ns {
-            return Err(Fault::ClockSetBack { back_ns }.at(pair[1].line));
+            return Err(Fault::TimeGoesBack { back_ns }.at(pair[1].line));
         }
     }
     Ok(())

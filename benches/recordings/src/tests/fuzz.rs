@@ -6,7 +6,7 @@ use rand::rngs::Xoshiro256PlusPlus;
 use rand::{RngExt, SeedableRng};
 
 use super::{EPOCH_S, Hints, declared, hints, hosts, logs, original, refusal, round_trips};
-use crate::{Loaded, formats, load};
+use crate::{Loaded, formats, load, requests};
 
 const PIECES: [&str; 24] = [
     "\n",
@@ -86,6 +86,10 @@ fn read_corrupt_files(rounds: usize) {
             damage(&mut bytes, &mut random);
         }
         let text = String::from_utf8_lossy(&bytes);
+        if let Ok((log, _)) = requests::read(Cursor::new(bytes.clone()), hints) {
+            assert!(log.requests.is_sorted_by_key(|request| request.sent_ns), "{text}");
+            assert!(!log.how.contains(char::is_control), "{:?}", log.how);
+        }
         let said = match formats::read(Cursor::new(bytes.clone()), hints)
             .and_then(|it| load::loaded(it, "a".into(), hints))
             .map_err(refusal)

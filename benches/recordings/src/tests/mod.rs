@@ -1,6 +1,7 @@
 //! One small recording, in all the formats in which users, programs and spreadsheets save such
 //! files. Each format must give the same trace, or be rejected with the line and what to do.
 
+mod causes;
 mod counts;
 mod declared;
 mod fuzz;
@@ -9,6 +10,7 @@ mod hosts;
 mod logs;
 mod misread;
 mod periods;
+mod requests;
 mod round_trips;
 mod servers;
 mod tcpdump;

@@ -61,7 +61,7 @@ fn a_changed_interval_is_named_and_each_part_can_be_read() {
             assert_eq!((rows.len(), losses(&rows).len()), (heartbeats, 0), "{given}: {how}");
             assert!(how.contains(&format!("--from or --to: {}", 300 - heartbeats)), "{how}");
         }
-        assert_refused(&text, &options("--from 2027-01-01"), 1, "is from 2026-03-01T12:00:00.000Z");
+        assert_refused(&text, &options("--from 2027-01-01"), 2, "is from 2026-03-01T12:00:00.000Z");
     }
 }
 

@@ -33,6 +33,14 @@ pub struct Arguments {
     #[arg(long, value_name = "FILE")]
     pub(super) trace: Vec<PathBuf>,
 
+    /// The --trace is a log of requests, with their times and response times in any order. Prints
+    /// how many of them each timeout would cancel, and writes no report
+    #[arg(long, requires = "trace", conflicts_with_all = [
+        "traces", "clients", "disconnects", "interval", "detectors", "out", "budget", "timeout_max",
+        "timeout_min", "seed", "quick", "ablations", "asking",
+    ])]
+    pub(super) requests: bool,
+
     /// The meaning of the columns of a table, as in time=ts,client=device_id. The roles are time,
     /// sent, rtt, seq, host, client and status. Give a column by its name or its number, join two
     /// with +, and add a unit as in rtt_ms. Other columns are ignored
@@ -51,7 +59,7 @@ pub struct Arguments {
     pattern: Option<Pattern>,
 
     /// The values of `status` that count, such as 200,204. Any other row is a loss on a link, and
-    /// is skipped in the log of a server [default: plain words such as up and down]
+    /// is skipped in a log of clients or requests [default: plain words such as up and down]
     #[arg(long, value_name = "LIST", value_delimiter = ',', requires = "trace")]
     ok: Vec<String>,
 

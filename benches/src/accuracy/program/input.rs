@@ -3,7 +3,7 @@
 use std::path::Path;
 use std::time::Duration;
 
-use anyhow::{anyhow, bail, ensure};
+use anyhow::{Context as _, anyhow, bail, ensure};
 use recordings::readable::printable;
 
 use super::arguments::{Arguments, QUICK_ROWS};
@@ -86,16 +86,35 @@ fn hosts(
 }
 
 /// Says what was read from a file: a line with its name, and indented lines below it.
-fn described(file: &Path, loaded: &Loaded, Reading { first_rows, totals }: Reading) -> String {
-    let how = match loaded {
+fn described(file: &Path, how: Option<String>, reading: Reading) -> String {
+    let Reading { first_rows, totals, may_be_requests } = reading;
+    let name = printable(&file.file_name().unwrap_or_default().to_string_lossy());
+    let caution = "The advice is for heartbeats. For the timeout of a request, give --requests.";
+    let caution = may_be_requests.then(|| caution.to_owned());
+    let lines = first_rows.into_iter().chain([totals]).chain(how).chain(caution);
+    format!("Read from {name}:\n{}", String::from_iter(lines.map(|line| format!("  {line}\n"))))
+}
+
+fn how(loaded: &Loaded) -> Option<String> {
+    match loaded {
         Loaded::Clients(log) => Some(log.how.clone()),
         Loaded::Hosts(all) => all.first().map(|first| {
             first.file_how.clone().unwrap_or_else(|| format!("{}; {}", first.how, first.outline()))
         }),
-    };
-    let name = printable(&file.file_name().unwrap_or_default().to_string_lossy());
-    let lines = first_rows.into_iter().chain([totals]).chain(how);
-    format!("Read from {name}:\n{}", String::from_iter(lines.map(|line| format!("  {line}\n"))))
+    }
+}
+
+/// For each log of requests, how it was read and its table of timeouts.
+pub(super) fn requests(arguments: &Arguments) -> anyhow::Result<String> {
+    let mut parts = Vec::new();
+    for file in &arguments.trace {
+        let (log, reading) =
+            recordings::load_requests(file, &arguments.hints()).map_err(with_command)?;
+        let table = crate::requests::table(log.requests)
+            .with_context(|| printable(&file.to_string_lossy()))?;
+        parts.push(described(file, Some(log.how), reading) + &table);
+    }
+    Ok(parts.join("\n"))
 }
 
 /// Adds to a refusal the command with which the file can be read.
@@ -129,7 +148,7 @@ pub(super) fn input(arguments: &Arguments) -> anyhow::Result<(Input, String)> {
     }
     for file in &arguments.trace {
         let (loaded, reading) = trace::load(file, &arguments.hints()).map_err(with_command)?;
-        read += &described(file, &loaded, reading);
+        read += &described(file, how(&loaded), reading);
         match loaded {
             Loaded::Hosts(recordings) => sources.extend(hosts(file, recordings, arguments)?),
             Loaded::Clients(_)

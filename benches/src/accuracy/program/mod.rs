@@ -48,6 +48,9 @@ pub fn run(arguments: &Arguments) -> anyhow::Result<()> {
 }
 
 fn run_with(arguments: &Arguments, added: &[Spec]) -> anyhow::Result<()> {
+    if arguments.requests {
+        return print(&input::requests(arguments)?);
+    }
     let specs = choose(&arguments.detectors, arguments.ablations, added)?;
     let (grid_points, crashes) = if arguments.quick { QUICK } else { FULL };
     let (input, read) = input(arguments)?;

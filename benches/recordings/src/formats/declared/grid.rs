@@ -178,6 +178,11 @@ impl Grid {
         self.rows.iter().map(move |row| row[place].as_str())
     }
 
+    /// Whether a column has the same value in all the first rows.
+    pub(super) fn is_constant(&self, place: usize) -> bool {
+        self.values(place).all(|value| value == self.rows[0][place])
+    }
+
     /// Whether its rows are rather the lines of a log, which happen to contain a separator.
     pub(super) fn is_prose(&self) -> bool {
         let is_cell = |cell: &String| {

@@ -43,6 +43,8 @@ pub(super) fn of_table(problem: &str, grid: &Grid) -> Fault {
             Stamp::is_whole(value) || Unit::of_time_since_1970(value, Style::of(value)).is_some()
         });
         let role = Role::of_column(&name).or(is_time.then_some(Role::Time));
+        let role = role
+            .filter(|role| !matches!(role, Role::Time | Role::Sent) || !grid.is_constant(place));
         // With a status, only roles that exclude each other fail the check.
         let fits = |role: &Role| {
             let mut roles = Vec::from_iter(guesses.iter().map(|(role, _)| *role).chain([*role]));
@@ -90,14 +92,15 @@ pub(super) fn of_log(problem: &str, lines: &[(u64, &str)]) -> ParseError {
         }
     }
     text += &format!(
-        "\nGive a regular expression that matches the heartbeats. Name its groups {ROLES}"
+        "\nGive a regular expression that matches the heartbeats. Name its groups {ROLES}. The \
+         group `.+` takes the rest of the line, so add any text that follows the sender's name"
     );
     let example = messages.first().map_or("", |examples| &examples[0]);
     let time = if first_stamp(example).is_some() { "" } else { r"(?<time>\S+) " };
     let before = example.split_once(" from ").and_then(|(before, _)| before.rsplit(' ').next());
     let options = match before.filter(|word| word.chars().all(char::is_alphabetic)) {
-        Some(word) => format!(r"--pattern '{time}{word} from (?<client>\S+)'"),
-        None => format!(r"--pattern '{time}TEXT BEFORE THE SENDER (?<client>\S+)'"),
+        Some(word) => format!(r"--pattern '{time}{word} from (?<client>.+)'"),
+        None => format!(r"--pattern '{time}TEXT BEFORE THE SENDER (?<client>.+)'"),
     };
     Fault::OptionsNeeded { problem: text, options }.at(lines.first().map_or(1, |(line, _)| *line))
 }

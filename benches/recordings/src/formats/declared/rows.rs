@@ -297,7 +297,7 @@ impl Rows {
     fn unknown_status<'a>(&self, values: impl Iterator<Item = &'a str>) -> Fault {
         let (name, values) = (self.name(Role::Status), some_values(values));
         let problem =
-            format!("`{name}` has values such as {values}. Name those that count as a heartbeat");
+            format!("`{name}` has values such as {values}. Name those that count as a success");
         Fault::OptionsNeeded { problem, options: "--ok VALUE,VALUE".into() }
     }
 
@@ -361,11 +361,10 @@ impl Rows {
             }
             Notation::Numbers(..) => self.number_ns(role, value)?,
         };
-        let wanted = match self.hints.time_format {
-            Some(_) => "a time as --time-format describes it, or correct that option",
-            None => "a time as in the other rows, or delete this row",
-        };
-        ns.ok_or_else(|| self.wrong(role, value, wanted))
+        ns.ok_or_else(|| match self.hints.time_format {
+            Some(_) => Fault::FormatUnfit { found: quoted(value) },
+            None => self.wrong(role, value, "a time as in the other rows, or delete this row"),
+        })
     }
 
     fn stamp(&self, value: &str) -> Option<Stamp> {

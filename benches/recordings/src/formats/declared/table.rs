@@ -187,7 +187,6 @@ fn by_known_names(grid: &Grid) -> Result<Assigned, ParseError> {
         return Ok(vec![(if role == Role::Rtt { role } else { Role::Time }, None, vec![0])]);
     }
     let is_empty = |place: usize| grid.values(place).all(str::is_empty);
-    let is_constant = |place: usize| grid.values(place).all(|value| value == grid.rows[0][place]);
     let known = (0..grid.names.len())
         .filter_map(|place| Some((Role::of_column(&grid.names[place])?, None, vec![place])));
     let mut assigned: Assigned = known.collect();
@@ -201,11 +200,12 @@ fn by_known_names(grid: &Grid) -> Result<Assigned, ParseError> {
     let check = |assigned: &Assigned| Role::check(&Vec::from_iter(assigned.iter().map(|it| it.0)));
     if check(&assigned).is_err() {
         assigned.retain(|(role, _, places)| {
-            *role == Role::Status || !places.iter().all(|place| is_constant(*place))
+            *role == Role::Status || !places.iter().all(|place| grid.is_constant(*place))
         });
     }
     let has_role = |place: &usize| assigned.iter().any(|(.., places)| places.contains(place));
-    let unknown = (0..grid.names.len()).filter(|place| !has_role(place) && !is_constant(*place));
+    let unknown =
+        (0..grid.names.len()).filter(|place| !has_role(place) && !grid.is_constant(*place));
     let unknown = Vec::from_iter(unknown.take(10).map(|place| format!("`{}`", grid.name(place))));
     let problem = match check(&assigned) {
         _ if !unknown.is_empty() => format!("the meaning of {} is not known", unknown.join(", ")),

@@ -186,7 +186,14 @@ impl Ping {
 
     fn stamp_ns(&self, text: &str, contents: &mut Contents) -> Result<Option<i64>, Fault> {
         let stamp = match &self.time_format {
-            Some(format) => format.find(text).and_then(|found| format.parse(found)),
+            Some(format) => {
+                let Some(found) = format.find(text) else { return Ok(None) };
+                Some(
+                    format
+                        .parse(found)
+                        .ok_or_else(|| Fault::FormatUnfit { found: quoted(found) })?,
+                )
+            }
             None => Stamp::in_line(text),
         };
         stamp.map(|stamp| contents.clock.ns(stamp, text)).transpose()
