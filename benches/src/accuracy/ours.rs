@@ -20,7 +20,7 @@ pub const SPEC: Spec =
 
 /// The same with its recommended settings.
 pub const RECOMMENDED: Spec =
-    spec("ours-recommended", "ours, recommended", "Config::recommended(interval)", |link, _| {
+    spec("ours-recommended", "ours, learnt limit", "Config::recommended(interval)", |link, _| {
         recommended(Duration::from_nanos(link.interval_ns as u64))
     });
 

@@ -41,7 +41,7 @@ pub const DETECTORS: &[Spec] = &[
 /// The detectors with which a report begins, by name, and what it calls them there.
 pub const KNOWN: [(&str, &str); 7] = [
     ("ours", "phi-detector (ours)"),
-    ("ours-recommended", "ours, recommended"),
+    ("ours-recommended", "ours, learnt limit"),
     ("fixed", "fixed timeout"),
     ("normal", "original φ"),
     ("akka", "Akka"),

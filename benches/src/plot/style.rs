@@ -62,6 +62,21 @@ impl Style {
         }
     }
 
+    /// Like [`nth`](Self::nth), but the colours do not repeat.
+    pub fn distinct(index: usize) -> Self {
+        let (red, green, blue) = HSLColor((index * 137 % 360) as f64 / 360.0, 0.55, 0.45).rgb();
+        let colour = COLOURS.get(index).copied().unwrap_or(RGBColor(red, green, blue));
+        Self { colour, ..Self::nth(index) }
+    }
+
+    /// The colour in CSS. Black becomes the colour of the text, because a page may be dark.
+    pub fn css(&self) -> String {
+        match self.colour {
+            RGBColor(0, 0, 0) => "var(--text)".into(),
+            RGBColor(red, green, blue) => format!("#{red:02x}{green:02x}{blue:02x}"),
+        }
+    }
+
     /// The same style with a thicker line.
     pub fn bold(self) -> Self {
         Self { width: 3, ..self }

@@ -54,7 +54,10 @@ fn a_users_trace_becomes_a_report() {
     assert!(told.contains(totals) && read("summary.md").contains(totals), "{told}");
     assert!(told.contains("For a cluster:\n    --threshold 2\n"), "{told}");
     let table = told.split("\n\n").nth(2).unwrap();
-    assert!(table.starts_with("  detector ") && table.contains("→ φ 2 (advised)"), "{told}");
+    assert!(
+        table.starts_with("  detector ") && table.contains("→ φ 2, learnt limit (advised)"),
+        "{told}"
+    );
     assert!(told.lines().count() < 42, "{told}");
     let words = told.split_whitespace().collect::<Vec<_>>().join(" ");
     assert!(words.contains("6,000 heartbeats in 10.0 min"), "{told}");
@@ -242,7 +245,7 @@ fn its_own_traces_are_built_in() {
         std::fs::copy(built, &program).unwrap();
     }
     let output = Command::new(program)
-        .args(["--quick", "--detectors", "fixed", "--out", "report"])
+        .args(["--quick", "--detectors", "ours,fixed,akka", "--out", "report"])
         .current_dir(&directory)
         .output()
         .unwrap();
@@ -254,10 +257,13 @@ fn its_own_traces_are_built_in() {
         told.contains("too few heartbeats to rank detectors at a rate of 1 in 10,000"),
         "{told}"
     );
-    assert!(
-        told.split_once("One setting for all links").unwrap().0.contains("φ 5 (advised)"),
-        "{told}"
-    );
+    assert!(told.split_once("One setting for all links").unwrap().0.contains("→ φ 5, "), "{told}");
+    let first = told.split("\n\n").nth(1).unwrap().replace('\n', " ");
+    assert!(first.contains("φ waits") && first.contains("a fixed timeout waits"), "{told}");
+    let akka = told.lines().find(|line| line.starts_with("Akka ")).unwrap();
+    let figure = |cell: &str| cell.trim_matches(['(', ')']).parse().unwrap_or(f64::INFINITY);
+    let figures = Vec::from_iter(akka.split_whitespace().skip(1).map(figure));
+    assert!(figures.chunks(2).all(|pair| pair[0] <= pair[1]), "tuned is never worse: {akka}");
     std::fs::remove_dir_all(directory).unwrap();
 }
 

@@ -19,6 +19,7 @@ fn move_timeout(browser: &Browser, timeout: &str) -> (String, u64) {
            slider.value = step
            slider.dispatchEvent(new Event('input'))
          }}
+         slider.dispatchEvent(new Event('change'))
          const fixed = selector => [...document.querySelectorAll(selector)].find(it => it.textContent.startsWith('fixed'))
          return [fixed('#readout tr').innerText, fixed('.lane').querySelectorAll('.mark').length]"
     ));
@@ -54,8 +55,17 @@ fn the_page_shows_what_a_setting_does() {
     let chosen = "return document.querySelector('select').value";
     assert_eq!(browser.run(chosen), "all 2 recordings");
     browser.wait_until("document.getElementById('readout').innerText.includes('fixed timeout')");
+    assert_eq!(browser.run("return document.body.innerText.includes('pass a log')"), false);
+    let colours = || {
+        browser.run(
+            "return [...document.querySelectorAll('.detector')]
+               .map(it => it.querySelector('title').textContent + it.style.cssText).join()",
+        )
+    };
+    let of_all = colours();
     choose_recording(&browser, 1);
     assert_eq!(browser.run(chosen), NAME);
+    assert_eq!(colours(), of_all);
     assert_eq!(browser.run("return document.images.length"), 0);
     assert_eq!(browser.run("return performance.getEntriesByType('resource').length"), 0);
 
@@ -66,21 +76,23 @@ fn the_page_shows_what_a_setting_does() {
         ));
     }
 
-    let texts = |selector: &str| {
-        browser.run(&format!(
-            "const names = [...document.querySelectorAll('{selector}')].map(it => it.textContent)
-             return [...new Set(names.map(name => name.replace(/ [0-9.]+| †/g, '')))].sort().join()"
-        ))
-    };
-    assert_eq!(texts("#readout th"), "fixed timeout,φ (bounded)");
-    assert_eq!(texts(".marked td:first-child"), "fixed timeout (advised)");
+    let opens_at_the_advice = "(() => {
+        const [name, timeout, , mistakes] = [...document.querySelector('.marked').cells].map(it => it.textContent)
+        return [...document.querySelectorAll('#readout tr')].some(it => it.textContent == name + timeout + mistakes)
+      })()";
+    browser.wait_until(opens_at_the_advice);
 
     // Every fiftieth heartbeat is 80 ms late: 96 in the judged eight minutes.
-    assert_eq!(move_timeout(&browser, "150 ms"), ("fixed timeout\t720 an hour".into(), 96));
-    browser.wait_until("document.getElementById('readout').innerText.includes('waits at least')");
+    let readout = "fixed timeout\t150 ms\t96 (720 an hour)";
+    assert_eq!(move_timeout(&browser, "150 ms"), (readout.into(), 96));
+    let address = browser.run("return location.href");
+    browser.open("about:blank");
+    browser.open(address.as_str().unwrap());
+    assert_eq!(browser.run(chosen), NAME);
+    browser.wait_until("document.getElementById('timeout').ariaValueText == '150 ms'");
     let line = "return document.querySelector('.chosen').getAttribute('x1')";
     let before = browser.run(line);
-    assert_eq!(move_timeout(&browser, "500 ms"), ("fixed timeout\tno false suspicion".into(), 0));
+    assert_eq!(move_timeout(&browser, "500 ms"), ("fixed timeout\t500 ms\tnone *".into(), 0));
     assert_ne!(browser.run(line), before);
 
     browser.wait_until("document.getElementById('timeline').textContent.includes('warm-up')");
@@ -114,14 +126,16 @@ fn the_page_shows_what_a_setting_does() {
     let shown = || {
         browser.run(
             "const count = selector => document.querySelectorAll(selector).length
-             return [count('#readout tr'), count('.lane'), count('.curve')].join()",
+             return [count('#readout tr'), count('.lane'), count('.detector')].join()",
         )
     };
-    assert_eq!(shown(), "2,2,2");
-    let _ = browser.run("document.querySelector('#choices label:last-child').click()");
+    move_timeout(&browser, "5.00 s");
     assert_eq!(shown(), "3,3,3");
+    let _ = browser.run("document.querySelector('#choices label:last-child').click()");
+    assert_eq!(shown(), "4,4,4");
     choose_recording(&browser, 2);
-    assert_eq!(shown(), "3,3,3", "the choice of detectors outlasts that of a recording");
+    move_timeout(&browser, "5.00 s");
+    assert_eq!(shown(), "4,4,4", "the choice of detectors outlasts that of a recording");
 
     browser.open(&format!("file://{out}/1-per-link.svg"));
     browser.go_back();
@@ -129,10 +143,12 @@ fn the_page_shows_what_a_setting_does() {
         "document.querySelector('select')
          && (document.querySelector('select').selectedIndex == 0) == document.getElementById('of-one').hidden",
     );
-    choose_recording(&browser, 1);
 
     browser.resize(390, 800);
-    browser.wait_until("document.documentElement.scrollWidth <= 390");
+    for place in [0, 1] {
+        choose_recording(&browser, place);
+        browser.wait_until("document.documentElement.scrollWidth <= 390");
+    }
     for dark in [false, true] {
         browser.prefer_dark(dark);
         let (contrast, text) = browser.lowest_contrast();
@@ -142,7 +158,7 @@ fn the_page_shows_what_a_setting_does() {
 }
 
 #[test]
-fn the_log_of_a_server_gets_one_table_and_two_curves() {
+fn the_log_of_a_server_gets_one_table_and_one_chart() {
     let directory = tempfile::tempdir().unwrap();
     let file = directory.path().join(format!("{NAME}.csv"));
     let mut text = String::from("time_s,client\n");
@@ -164,13 +180,13 @@ fn the_log_of_a_server_gets_one_table_and_two_curves() {
     let Some(browser) = Browser::start() else { return };
     browser.open(&format!("file://{out}/report.html"));
     assert_eq!(browser.run("return document.images.length"), 0);
-    assert_eq!(browser.run("return document.querySelectorAll('.curve').length"), 2);
-    // The ring is on the curve of the fixed timeout, which is drawn first.
+    let count = |name| browser.run(&format!("return document.querySelectorAll('{name}').length"));
+    assert_eq!([".curve", ".point", ".advice"].map(count), [1, 5, 1]);
+    assert!(count(".tick").as_u64().unwrap() > 1);
     browser.wait_until(
-        "[...document.querySelector('.curve').points].some(({ x, y }) => {
-           const { cx, cy } = document.querySelector('.advice')
-           return Math.hypot(x - cx.baseVal.value, y - cy.baseVal.value) < 3
-         })",
+        "(({ cx, cy }) => document.querySelector('.curve')
+            .isPointInStroke(new DOMPoint(cx.baseVal.value, cy.baseVal.value)))
+         (document.querySelector('.advice'))",
     );
     browser.resize(390, 800);
     browser.wait_until("document.documentElement.scrollWidth <= 390");

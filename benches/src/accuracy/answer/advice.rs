@@ -1,4 +1,4 @@
-//! The settings to copy for a recording, and the table that shows them among others. They take few
+//! The settings to copy for a recording, and the list of results that has them among others. They take few
 //! replays, so they are printed first.
 
 use std::time::Duration;
@@ -8,7 +8,7 @@ use super::cluster::ClusterAdvice;
 use super::measurement::{self, Row};
 use super::settings::{GOSSIP_INTERVALS, Settings, round_up};
 use super::silences;
-use super::trial::{Replayed, Trial};
+use super::trial::Replayed;
 use crate::accuracy::bootstrap::Draws;
 use crate::accuracy::replay::Replay;
 use crate::accuracy::{ours, sweep};
@@ -19,7 +19,7 @@ const THRESHOLD_MAX: f64 = 100.0;
 /// slower.
 const SLOWER_MAX: f64 = 1.1;
 /// An advised fixed timeout is so many times the one that was enough in hindsight.
-const FIXED_MARGIN: u32 = 3;
+pub const FIXED_MARGIN: u32 = 3;
 /// It is advised only if φ waits this much longer still.
 const CLEARLY_SLOWER: f64 = 1.5;
 
@@ -75,7 +75,7 @@ pub struct Advice {
     /// The settings of φ, and what they did.
     pub advised: Replayed,
     /// The fixed timeout that is advised instead, if it is clearly better.
-    pub fixed: Option<Trial>,
+    pub fixed: Option<Duration>,
     /// Where their threshold comes from.
     pub basis: Basis,
     /// The longest timeout that the user has set, or that is fitted to the recording. The advised
@@ -87,11 +87,15 @@ pub struct Advice {
     pub ways_out: Vec<Replayed>,
     /// The longest timeout that a user would have set without the recording.
     pub unfitted_max: Duration,
-    /// The advised settings among other detectors.
+    /// All measured results, of which one is advised.
     pub rows: Vec<Row>,
     /// The shortest fixed timeout that makes no more false suspicions than the advised settings
     /// after the warm-up.
     pub best_fixed: Duration,
+    /// The longest silence that such a timeout must outlast.
+    pub silence: Duration,
+    /// The same in the warm-up.
+    pub early_silence: Duration,
     /// The settings for a cluster.
     pub cluster: ClusterAdvice,
 }
@@ -132,12 +136,17 @@ impl Advice {
             advised = learning;
             ways_out.retain(|way| way.trial.mistakes < advised.trial.mistakes);
         }
-        let best_fixed =
-            silences::timeout_for(replay, replay.gaps(), advised.trial.mistakes as usize);
+        let silence = silences::timeout_for(replay, replay.gaps(), advised.trial.mistakes as usize);
+        let early_mistakes = measurement::early_mistakes_of(&advised.settings, replay) as usize;
+        let early_silence = match replay.first_gap {
+            0 => Duration::ZERO,
+            end => silences::timeout_for(replay, 0..end, early_mistakes),
+        };
         // Only φ can aim at a rate that is too low for the recording to show.
         let is_confirmable = question.budget.is_none() || allowed >= 1.0;
-        let fixed = better_fixed(&advised, best_fixed, replay, draws).filter(|_| is_confirmable);
-        let rows = measurement::rows(replay, &advised, fixed, &learning, draws);
+        let fixed = better_fixed(&advised, silence.max(early_silence)).filter(|_| is_confirmable);
+        let best_fixed = round_up(silence);
+        let rows = measurement::rows(replay, [&advised, &learning], fixed, best_fixed, draws);
         let cluster = ClusterAdvice::new(replay, question.budget, question.timeout_max);
         Self {
             budget,
@@ -150,14 +159,16 @@ impl Advice {
             ways_out,
             unfitted_max,
             rows,
-            best_fixed: round_up(best_fixed),
+            best_fixed,
+            silence,
+            early_silence,
             cluster,
         }
     }
 
-    /// What the advised detector did, whichever it is.
-    pub fn trial(&self) -> &Trial {
-        self.fixed.as_ref().unwrap_or(&self.advised.trial)
+    /// The advised row, whichever detector it has.
+    pub fn row(&self) -> &Row {
+        &self.rows[self.rows.iter().position(|row| row.is_advised).unwrap_or_default()]
     }
 
     /// Whether so many false suspicions keep the budget, to the nearest whole one.
@@ -166,16 +177,10 @@ impl Advice {
     }
 }
 
-/// A fixed timeout with a margin over the `best`, and over what the warm-up needs, if it is much
-/// faster than `phi` all the same.
-fn better_fixed(phi: &Replayed, best: Duration, replay: &Replay, draws: &Draws) -> Option<Trial> {
-    let early_mistakes = measurement::early_mistakes_of(&phi.settings, replay) as usize;
-    let early = (replay.first_gap > 0)
-        .then(|| silences::timeout_for(replay, 0..replay.first_gap, early_mistakes));
-    let needed = best.max(early.unwrap_or_default());
-    let timeout = round_up((FIXED_MARGIN * needed).max(phi.settings.timeout_min()));
-    let is_better = phi.trial.timeout >= CLEARLY_SLOWER * timeout.as_secs_f64();
-    is_better.then(|| Trial::of_timeouts(&[timeout.as_secs_f64()], replay, draws)[0])
+/// A fixed timeout with a margin over the `silence`, if it is much faster than `phi` all the same.
+fn better_fixed(phi: &Replayed, silence: Duration) -> Option<Duration> {
+    let timeout = round_up((FIXED_MARGIN * silence).max(phi.settings.timeout_min()));
+    (phi.trial.timeout >= CLEARLY_SLOWER * timeout.as_secs_f64()).then_some(timeout)
 }
 
 /// Lengthens the longest timeout if that is needed, and then raises the threshold if that is.

@@ -1,9 +1,10 @@
-//! False suspicions against the length of the timeout: the table with which a report begins.
+//! The one list of measured results for a link. The table, the chart, the readout and the advice
+//! select from it.
 
 use std::ops::Range;
 use std::time::Duration;
 
-use super::settings::Settings;
+use super::settings::{Settings, round_up};
 use super::trial::{Replayed, Trial, round_timeouts};
 use crate::accuracy::bootstrap::Draws;
 use crate::accuracy::detector::Detector;
@@ -14,7 +15,9 @@ use crate::number::seconds;
 /// About how many intervals the fixed timeouts last. Like the thresholds, they do not depend on
 /// what happens in the recording.
 const TIMEOUT_INTERVALS: [f64; 6] = [1.5, 2.5, 5.0, 10.0, 20.0, 50.0];
+/// The thresholds of the table, and the others.
 const THRESHOLDS: [f64; 5] = [1.0, 2.0, 3.0, 4.0, 5.0];
+const MORE_THRESHOLDS: [f64; 7] = [1.5, 2.5, 3.5, 4.5, 6.0, 7.0, 8.0];
 
 /// The detector of a row.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -23,42 +26,33 @@ pub enum Kind {
     Fixed,
     /// φ without bounds on its timeout.
     Phi,
-    /// φ with the learnt limit, where that is not advised.
+    /// φ with the learnt limit.
     LearntLimit,
-    /// φ with the advised settings, which are fitted to the recording.
-    Advised,
-    /// The same, where a fixed timeout is advised instead.
+    /// φ with a longest timeout that is given, or fitted to the recording.
     Bounded,
-    /// That fixed timeout.
-    AdvisedFixed,
 }
 
-impl Kind {
-    /// Whether it is the one to use.
-    pub fn is_advised(self) -> bool {
-        matches!(self, Self::Advised | Self::AdvisedFixed)
-    }
-}
-
-/// What one detector did.
+/// What one detector did with one setting.
 #[derive(Debug, Clone, Copy)]
 pub struct Row {
     /// Which it is.
     pub kind: Kind,
+    /// Whether it is the one to use.
+    pub is_advised: bool,
+    /// Whether the table shows it.
+    pub in_table: bool,
     /// Its results after the warm-up.
     pub trial: Trial,
     /// Its false suspicions during the warm-up.
     pub early_mistakes: u64,
-    /// Whether it also stands for a row that was not fitted to the recording, and had the same
-    /// results.
-    pub has_twin: bool,
+    /// Whether it is in the table regardless of the recording, or has the figures of such a row.
+    pub is_unfitted: bool,
 }
 
 impl Row {
     /// Whether the threshold stands for a rarer silence than the recording can have shown.
     pub fn is_unlearnt(&self, replay: &Replay) -> bool {
-        !matches!(self.kind, Kind::Fixed | Kind::AdvisedFixed)
-            && 10f64.powf(self.trial.setting) > replay.arrivals.len() as f64
+        self.kind != Kind::Fixed && 10f64.powf(self.trial.setting) > replay.arrivals.len() as f64
     }
 
     /// Whether both would show the same figures.
@@ -70,59 +64,81 @@ impl Row {
     }
 }
 
-/// The rows, sorted by their mean timeouts. If there is a `fixed` timeout, that is the advice.
-pub fn rows(
+/// The rows, sorted by their mean timeouts. If there is a `fixed` timeout, that is the advice, and
+/// otherwise `phi` is. The `best` fixed timeout is among them too.
+pub(super) fn rows(
     replay: &Replay,
-    advised: &Replayed,
-    fixed: Option<Trial>,
-    learning: &Replayed,
+    [phi, learning]: [&Replayed; 2],
+    fixed: Option<Duration>,
+    best: Duration,
     draws: &Draws,
 ) -> Vec<Row> {
-    let interval = advised.settings.interval;
-    let mut timeouts =
+    let row = |kind, trial, early_mistakes, in_table| {
+        let is_unfitted = in_table && kind != Kind::Bounded;
+        Row { kind, is_advised: false, in_table, trial, early_mistakes, is_unfitted }
+    };
+    let with_bounds = |Replayed { settings, trial, .. }: &Replayed| {
+        let kind = if settings.learns_limit() { Kind::LearntLimit } else { Kind::Bounded };
+        row(kind, *trial, early_mistakes_of(settings, replay), true)
+    };
+    let Settings { interval, threshold, .. } = phi.settings;
+    let mut rows =
+        vec![Row { is_advised: fixed.is_none(), is_unfitted: false, ..with_bounds(phi) }];
+    rows.extend((!phi.settings.learns_limit()).then(|| with_bounds(learning)));
+
+    let mut thresholds = [&THRESHOLDS[..], &MORE_THRESHOLDS].concat();
+    thresholds.extend((!thresholds.contains(&threshold)).then_some(threshold));
+    for trial in Trial::of_thresholds(interval, &thresholds, replay, draws) {
+        let early = early_mistakes(&mut *ours::unbounded(interval), trial.setting, replay);
+        // The advised threshold gets only two rows in the table.
+        let is_third = trial.setting == threshold && !phi.settings.learns_limit();
+        rows.push(row(Kind::Phi, trial, early, THRESHOLDS.contains(&trial.setting) && !is_third));
+    }
+
+    let mut listed =
         TIMEOUT_INTERVALS.map(|count| nearest_round(count * interval.as_secs_f64())).to_vec();
     // Otherwise φ would seem to win where it has only waited longer. A mean has a rounding error.
-    for of_phi in [advised, learning].map(|it| it.trial.timeout * (1.0 - 1e-9)) {
-        if timeouts.iter().all(|timeout| *timeout < of_phi) {
-            timeouts.extend(round_timeouts().find(|timeout| *timeout >= of_phi));
+    for of_phi in [phi, learning].map(|it| it.trial.timeout * (1.0 - 1e-9)) {
+        if listed.iter().all(|timeout| *timeout < of_phi) {
+            listed.extend(round_timeouts().find(|timeout| *timeout >= of_phi));
         }
     }
-    let fixed_row = |kind, trial: Trial| {
-        let early = (0..replay.first_gap).map(|gap| replay.silence(gap).as_secs_f64());
-        let early_mistakes = early.filter(|silence| *silence > trial.setting).count() as u64;
-        Row { kind, trial, early_mistakes, has_twin: false }
-    };
-    let trials = Trial::of_timeouts(&timeouts, replay, draws);
-    let mut rows = Vec::from_iter(trials.into_iter().map(|trial| fixed_row(Kind::Fixed, trial)));
-    // The advised threshold gets only one other row: with the learnt limit, unless that is advised.
-    let mut thresholds = THRESHOLDS.to_vec();
-    if !advised.settings.learns_limit() {
-        thresholds.retain(|threshold| *threshold != advised.settings.threshold);
+    let listed = Vec::from_iter(listed.into_iter().map(Duration::from_secs_f64));
+    let longest = round_up(replay.longest_silence());
+    let mut timeouts = steps(interval, longest, rows.iter().map(|row| row.trial.timeout));
+    timeouts.extend(listed.iter().copied().chain(fixed).chain([best, longest]));
+    timeouts.sort();
+    timeouts.dedup();
+    for (timeout, trial) in timeouts.iter().zip(Trial::of_timeouts(&timeouts, replay, draws)) {
+        let early = (0..replay.first_gap).filter(|gap| replay.silence(*gap) > *timeout).count();
+        let row = row(Kind::Fixed, trial, early as u64, listed.contains(timeout));
+        let is_advised = fixed == Some(*timeout);
+        rows.push(Row { is_advised, in_table: row.in_table || is_advised, ..row });
     }
-    for trial in Trial::of_thresholds(interval, &thresholds, replay, draws) {
-        let early_mistakes = early_mistakes(&mut *ours::unbounded(interval), trial.setting, replay);
-        rows.push(Row { kind: Kind::Phi, trial, early_mistakes, has_twin: false });
-    }
-    let row = |kind, &Replayed { settings, trial, .. }| {
-        let early_mistakes = early_mistakes_of(&settings, replay);
-        Row { kind, trial, early_mistakes, has_twin: false }
-    };
-    if !advised.settings.learns_limit() {
-        rows.push(row(Kind::LearntLimit, learning));
-    }
-    let advised = match fixed {
-        Some(trial) => {
-            let bounded = row(Kind::Bounded, advised);
-            rows.retain(|row| !row.is_like(&bounded));
-            rows.push(bounded);
-            fixed_row(Kind::AdvisedFixed, trial)
+
+    // The table leaves out what only repeats the figures of the advice, or of its settings for φ.
+    for kept in [0, rows.iter().position(|row| row.is_advised).unwrap_or_default()] {
+        for other in (0..rows.len()).filter(|other| *other != kept) {
+            if rows[other].in_table && !rows[other].is_advised && rows[other].is_like(&rows[kept]) {
+                rows[other].in_table = false;
+                rows[kept].is_unfitted |= rows[other].is_unfitted;
+            }
         }
-        None => row(Kind::Advised, advised),
-    };
-    let twins = rows.extract_if(.., |row| row.is_like(&advised)).count();
-    rows.push(Row { has_twin: twins > 0, ..advised });
+    }
     rows.sort_by(|a, b| a.trial.timeout.total_cmp(&b.trial.timeout));
     rows
+}
+
+/// The fixed timeouts of a chart: the round ones from `shortest` to `longest`, and each of the
+/// `means` of φ. Without those, φ could seem to win between two steps.
+pub(crate) fn steps(
+    shortest: Duration,
+    longest: Duration,
+    means: impl Iterator<Item = f64>,
+) -> Vec<Duration> {
+    let round = round_timeouts().map(Duration::from_secs_f64);
+    let round = round.filter(|timeout| (shortest..=longest).contains(timeout));
+    round.chain(means.filter_map(|mean| Duration::try_from_secs_f64(mean).ok())).collect()
 }
 
 fn nearest_round(timeout: f64) -> f64 {

@@ -21,7 +21,7 @@ use crate::accuracy::replay::Replay;
 pub use advice::{Advice, Basis, Question};
 use holdout::Holdout;
 use silences::Silence;
-pub use trial::{Replayed, Trial, round_timeouts};
+pub use trial::{Replayed, Trial};
 
 /// How many of the longest silences are listed.
 const SILENCES_LISTED: usize = 10;
@@ -40,14 +40,10 @@ pub struct Answer {
     pub bounded: Vec<Vec<Replayed>>,
     /// The row and the column of the advised settings in `bounded`.
     pub advised_at: (usize, usize),
-    /// The same thresholds without bounds.
-    pub unbounded: Vec<Trial>,
-    /// A sweep of a fixed timeout.
-    pub fixed: Vec<Trial>,
 }
 
 impl Answer {
-    /// Replays the recording at settings around the advised ones, and to a fixed timeout.
+    /// Replays the recording at settings around the advised ones.
     pub fn new(replay: &Replay, advice: Advice, draws: &Draws) -> Self {
         let advised = advice.advised.settings;
         let mut thresholds: Vec<f64> = (2..=20).map(|halves| f64::from(halves) / 2.0).collect();
@@ -61,10 +57,6 @@ impl Answer {
         let mut bounded =
             Replayed::grid(advised.interval, &thresholds, &timeouts_max, replay, draws);
         bounded.push(Replayed::with_learnt_limit(advised.interval, &thresholds, replay, draws));
-        let mut fixed = fixed_trials(replay, advice.advised.trial.timeout, draws);
-        fixed.extend(advice.fixed);
-        fixed.sort_by(|a, b| a.setting.total_cmp(&b.setting));
-        fixed.dedup_by(|a, b| (a.setting / b.setting - 1.0).abs() < 1e-9);
         Self {
             holdout: Holdout::new(replay, &advice),
             advice,
@@ -74,8 +66,6 @@ impl Answer {
                 timeouts_max.partition_point(|other| *other < advised.timeout_max),
                 thresholds.partition_point(|other| *other < advised.threshold),
             ),
-            unbounded: Trial::of_thresholds(advised.interval, &thresholds, replay, draws),
-            fixed,
         }
     }
 }
@@ -84,18 +74,4 @@ fn insert_sorted<T: PartialOrd>(sorted: &mut Vec<T>, value: T) {
     if !sorted.contains(&value) {
         sorted.insert(sorted.partition_point(|other| *other < value), value);
     }
-}
-
-/// Tries round timeouts, from below the interval until there is no false suspicion, and at least to
-/// about 50 intervals and to the `advised` one.
-fn fixed_trials(replay: &Replay, advised: f64, draws: &Draws) -> Vec<Trial> {
-    let longest = replay.longest_silence().as_secs_f64().max(49.0 * replay.interval()).max(advised);
-    let mut timeouts = Vec::new();
-    for timeout in round_timeouts().filter(|timeout| *timeout >= 0.75 * replay.interval()) {
-        timeouts.push(timeout);
-        if timeout >= longest {
-            break;
-        }
-    }
-    Trial::of_timeouts(&timeouts, replay, draws)
 }

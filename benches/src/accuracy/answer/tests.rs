@@ -75,14 +75,16 @@ fn nobody_wins_without_events() {
 #[test]
 fn the_sweep_of_a_fixed_timeout_agrees_with_the_silences() {
     let replay = replay_losing(5_000, |seq| seq % 97 == 0 || seq % 970 < 6);
-    let answer = answer(&replay, 1e-3);
-    assert!(answer.fixed.len() > 5);
-    for trial in &answer.fixed {
+    let rows = answer(&replay, 1e-3).advice.rows.into_iter();
+    let fixed =
+        Vec::from_iter(rows.filter(|it| it.kind == measurement::Kind::Fixed).map(|it| it.trial));
+    assert!(fixed.len() > 5);
+    for trial in &fixed {
         let longer = silences::longer_than(&replay, Duration::from_secs_f64(trial.setting));
         assert_eq!(trial.mistakes, longer, "{trial:?}");
         assert_eq!(trial.marks == Marks::default(), trial.mistakes == 0);
     }
-    assert_eq!(answer.fixed.last().unwrap().mistakes, 0);
+    assert_eq!(fixed.last().unwrap().mistakes, 0);
 }
 
 #[test]
@@ -177,7 +179,7 @@ fn a_cluster_survives_outages_and_delays_up_to_the_limit() {
 #[test]
 fn an_outage_does_not_shorten_the_detection_time() {
     let replay = replay_losing(20_000, |seq| (1_000..19_000).contains(&seq));
-    let trial = Trial::of_timeouts(&[1.0], &replay, &Draws::new(1))[0];
+    let trial = Trial::of_timeouts(&[Duration::from_secs(1)], &replay, &Draws::new(1))[0];
     assert!((0.94..0.97).contains(&trial.detection), "{trial:?}");
 }
 

@@ -43,9 +43,16 @@ impl Trial {
     }
 
     /// Replays the recording to fixed timeouts.
-    pub(super) fn of_timeouts(timeouts: &[f64], replay: &Replay, draws: &Draws) -> Vec<Self> {
-        let knobs = Vec::from_iter(timeouts.iter().map(|timeout| timeout / replay.interval()));
-        Self::of_tallies(timeouts, &sweep::run(&fixed::SPEC, replay, &knobs), replay, draws)
+    pub(super) fn of_timeouts(timeouts: &[Duration], replay: &Replay, draws: &Draws) -> Vec<Self> {
+        // Whole nanoseconds, so that a silence of exactly the timeout is never a mistake.
+        let mut detector = (fixed::SPEC.build)(&replay.link, 0.0);
+        let tallies =
+            sweep::with_deadlines(&mut *detector, replay, timeouts.len(), |_, now, to| {
+                to.iter_mut().zip(timeouts).for_each(|(to, it)| *to = now + it.as_nanos() as f64);
+            });
+        let settings = Vec::from_iter(timeouts.iter().map(Duration::as_secs_f64));
+        let trials = Self::of_tallies(&settings, &tallies, replay, draws).into_iter();
+        trials.map(|trial| Self { timeout: trial.setting, ..trial }).collect()
     }
 
     /// Replays it to φ without bounds.
@@ -75,7 +82,7 @@ impl Trial {
 }
 
 /// Round numbers of seconds, rising from a microsecond to years.
-pub fn round_timeouts() -> impl Iterator<Item = f64> {
+pub(super) fn round_timeouts() -> impl Iterator<Item = f64> {
     const STEPS: [f64; 14] = [1.0, 1.1, 1.2, 1.3, 1.5, 1.7, 2.0, 2.5, 3.0, 4.0, 5.0, 6.0, 7.0, 8.0];
     (-6..9).flat_map(|exponent| STEPS.map(|step| step * 10f64.powi(exponent)))
 }

@@ -11,6 +11,7 @@ use super::doubts::{self, OtherIntervals};
 use super::replay::{End, Score, Server};
 use super::verdict::{Choice, Verdict};
 use crate::accuracy::answer::budget::Budget;
+use crate::accuracy::answer::measurement::steps;
 use crate::accuracy::answer::settings::{Settings, round_up};
 use crate::accuracy::answer::{Basis, Question};
 use crate::accuracy::ours;
@@ -31,8 +32,10 @@ const TIMEOUT_MAX_USUAL: Duration = Duration::from_secs(120);
 pub struct Row {
     /// The threshold of a `PeerSet`, or `None` for a fixed timeout.
     pub threshold: Option<f64>,
-    /// Its results after the warm-up.
+    /// Its results after the warm-up. The mistakes include the silences that outlast every timeout.
     pub score: Score,
+    /// Whether the table shows it.
+    pub in_table: bool,
 }
 
 /// Everything that the report says about a server's log.
@@ -56,22 +59,21 @@ pub struct Answer {
     pub settings: Settings,
     /// Their shortest timeout, if the user has given one.
     pub timeout_min: Option<Duration>,
-    /// What they did.
-    pub advised: Score,
     /// Where their threshold comes from.
     pub basis: Basis,
     /// How many false suspicions the user's budget allows after the warm-up.
     pub allowed: Option<f64>,
-    /// The thresholds and the fixed timeouts, sorted by their mean timeouts.
+    /// All measured results, sorted by their mean timeouts. The table, the chart, the readout and
+    /// the advice select from them.
     pub rows: Vec<Row>,
     /// Whether the set or a fixed timeout is faster. Both have their rows.
     pub verdict: Verdict,
     /// How many silences after the warm-up are longer than every timeout.
     pub reconnections: usize,
-    /// If those exceed the budget, nothing is advised, and this is the longest timeout to try next.
+    /// How many the user's budget allows, or else the usual threshold.
+    pub reconnections_max: usize,
+    /// If there are more, nothing is advised, and this is the longest timeout to try next.
     pub longer_limit: Option<Duration>,
-    /// The results of fixed timeouts, in steps that are small enough to draw.
-    pub fixed_curve: Vec<Score>,
     /// How many others were set aside, because most clients were silent together.
     pub outages: usize,
     /// The length at which the log seems to be cut off.
@@ -133,8 +135,11 @@ impl Answer {
         }
         let sets = replay_sets(&server, &settings, timeout_min, disconnects)?;
         let calculated = sets.partition_point(|(threshold, _)| *threshold < settings.threshold);
+        let count = |end| server.judged().iter().filter(|beat| beat.end == end).count();
+        let reconnections = count(End::Reconnection);
+        let total = |score: &Score| score.mistakes + reconnections as u64;
         let keeps_budget = |(_, score): &&(f64, Score)| {
-            allowed.is_none_or(|allowed| score.mistakes as f64 <= allowed.round())
+            allowed.is_none_or(|allowed| total(score) as f64 <= allowed.round())
         };
         let &(threshold, advised) =
             sets[calculated..].iter().find(keeps_budget).unwrap_or(&sets[calculated]);
@@ -144,12 +149,14 @@ impl Answer {
 
         let shortest = timeout_min.unwrap_or(interval);
         let verdict = Verdict::new(&server, &sets, &settings, advised, shortest);
-        let mut rows = fixed_rows(&server, &settings, &verdict, shortest);
-        rows.extend(
-            sets.iter().map(|&(threshold, score)| Row { threshold: Some(threshold), score }),
-        );
+        let mut rows = fixed_rows(&server, &settings, &verdict, shortest, &sets);
+        rows.extend(sets.iter().map(|&(it, score)| Row {
+            threshold: Some(it),
+            score,
+            in_table: true,
+        }));
+        rows.iter_mut().for_each(|row| row.score.mistakes = total(&row.score));
         rows.sort_by(|a, b| a.score.timeout.total_cmp(&b.score.timeout));
-        let count = |end| server.judged().iter().filter(|beat| beat.end == end).count();
         let budget = allowed.unwrap_or(judged * 10f64.powf(-USUAL_THRESHOLD)).round() as usize;
         Ok(Self {
             name,
@@ -161,14 +168,13 @@ impl Answer {
             disconnects,
             settings,
             timeout_min,
-            advised,
             basis,
             allowed,
             rows,
             verdict,
-            reconnections: count(End::Reconnection),
+            reconnections,
+            reconnections_max: budget,
             longer_limit: longer_limit(&server, settings.timeout_max, budget),
-            fixed_curve: server.fixed_curve(shortest, settings.timeout_max),
             outages: count(End::Outage),
             cut_off: doubts::cut_off(&server, interval),
             other_intervals: doubts::other_intervals(&intervals_ns, interval),
@@ -176,12 +182,25 @@ impl Answer {
     }
 
     /// The advised row, if there is one.
-    pub fn advised_row(&self) -> Option<usize> {
-        let is_advised = |row: &Row| match self.verdict.choice {
-            Choice::Fixed(it) => row.threshold.is_none() && row.score.timeout == it.as_secs_f64(),
-            Choice::Set => row.threshold == Some(self.settings.threshold),
-        };
-        self.rows.iter().position(is_advised).filter(|_| self.longer_limit.is_none())
+    pub fn advised(&self) -> Option<&Row> {
+        self.longer_limit.is_none().then(|| match self.verdict.choice {
+            Choice::Fixed(timeout) => self.fixed(timeout),
+            Choice::Set => self.set(self.settings.threshold),
+        })
+    }
+
+    /// The row of a threshold of the settings or of the verdict.
+    pub(crate) fn set(&self, threshold: f64) -> &Row {
+        self.row(|row| row.threshold == Some(threshold))
+    }
+
+    /// The row of a fixed timeout of the verdict.
+    pub(crate) fn fixed(&self, timeout: Duration) -> &Row {
+        self.row(|row| row.threshold.is_none() && row.score.timeout == timeout.as_secs_f64())
+    }
+
+    fn row(&self, is_wanted: impl Fn(&Row) -> bool) -> &Row {
+        &self.rows[self.rows.iter().position(is_wanted).unwrap_or_default()]
     }
 
     /// The length of the judged time in seconds.
@@ -227,17 +246,21 @@ fn fixed_rows(
     settings: &Settings,
     verdict: &Verdict,
     shortest: Duration,
+    sets: &[(f64, Score)],
 ) -> Vec<Row> {
     let usual = TIMEOUT_INTERVALS.map(|count| round_up(settings.interval.mul_f64(count)));
-    let best = Duration::from_secs_f64(verdict.best_fixed.timeout);
-    let mut timeouts = [&usual[..], &[best, settings.timeout_max]].concat();
+    let mut listed = [&usual[..], &[verdict.fixed, settings.timeout_max]].concat();
     if let Choice::Fixed(advised) = verdict.choice {
-        timeouts.push(advised);
+        listed.push(advised);
     }
+    let means = sets.iter().map(|(_, score)| score.timeout);
+    let mut timeouts = [&listed[..], &steps(shortest, settings.timeout_max, means)].concat();
     timeouts.retain(|timeout| (shortest..=settings.timeout_max).contains(timeout));
     timeouts.sort();
     timeouts.dedup();
-    timeouts.into_iter().map(|it| Row { threshold: None, score: server.score_fixed(it) }).collect()
+    let row =
+        |it| Row { threshold: None, score: server.score_fixed(it), in_table: listed.contains(&it) };
+    timeouts.into_iter().map(row).collect()
 }
 
 /// Rounds a time to two significant digits.

@@ -214,19 +214,6 @@ impl Server {
         Score { timeout: timeout.as_secs_f64(), mistakes }
     }
 
-    /// Scores 300 fixed timeouts from `shortest` to `longest`, at equal ratios.
-    pub fn fixed_curve(&self, shortest: Duration, longest: Duration) -> Vec<Score> {
-        let mut silences_ns = Vec::from_iter(self.counted().map(|beat| beat.silence_ns));
-        silences_ns.sort_unstable();
-        let ratio = longest.div_duration_f64(shortest);
-        let score = |step: u32| {
-            let timeout = shortest.as_secs_f64() * ratio.powf(f64::from(step) / 299.0);
-            let shorter = silences_ns.partition_point(|ns| (*ns as f64) < timeout * 1e9);
-            Score { timeout, mistakes: (silences_ns.len() - shorter) as u64 }
-        };
-        (0..300).map(score).collect()
-    }
-
     /// The shortest fixed timeout that makes at most so many `mistakes`.
     pub fn best_fixed(&self, mistakes: u64) -> Duration {
         let mut silences_ns = Vec::from_iter(self.counted().map(|beat| beat.silence_ns));

@@ -44,7 +44,7 @@ pub(crate) fn answer(log: ClientLog) -> Answer {
 }
 
 #[test]
-fn last_heartbeats_reconnections_and_outages_are_no_false_suspicions() {
+fn reconnections_count_in_every_row_but_last_heartbeats_and_outages_do_not() {
     let answer = answer(log(|client, time, _| match (client, time as u32) {
         (0..5, 200) => 80.0,
         (5..9, 200) => f64::INFINITY,
@@ -52,7 +52,7 @@ fn last_heartbeats_reconnections_and_outages_are_no_false_suspicions() {
         _ => 1.0,
     }));
     assert_eq!((answer.clients, answer.reconnections, answer.outages), (204, 5, 200));
-    assert!(answer.rows.iter().all(|row| row.score.mistakes == 0), "{:?}", answer.rows);
+    assert!(answer.rows.iter().all(|row| row.score.mistakes == 5), "{:?}", answer.rows);
     assert_eq!((answer.cut_off, answer.other_intervals), (None, None));
 }
 
@@ -74,7 +74,9 @@ fn a_budget_and_a_longest_timeout_are_respected() {
     let answer = Answer::new(log(stalls), &question, false).unwrap();
     // 200 heartbeats a second, and one false suspicion a minute.
     assert_eq!((answer.settings.threshold, answer.basis), (4.1, Basis::Calculated));
-    assert!(answer.advised.mistakes <= 8 && answer.allowed.is_some_and(|it| it.round() == 8.0));
+    assert!(
+        answer.set(4.1).score.mistakes <= 8 && answer.allowed.is_some_and(|it| it.round() == 8.0)
+    );
     assert!(answer.rows.iter().all(|row| row.score.timeout <= 8.0));
 
     let question = Question { timeout_max: Some(SECOND), ..question };
@@ -130,7 +132,8 @@ fn a_few_silences_make_no_winner() {
     let stalling = |share: f64| {
         answer(log(|client, _, random| if client == 0 && random < share { 20.0 } else { 1.0 }))
     };
-    let rare = stalling(0.015).verdict;
-    assert!(rare.best_fixed.timeout > 1.1 * rare.best_set.timeout, "{rare:?}");
-    assert_matches!(rare.choice, Choice::Fixed(_), "{rare:?}");
+    let rare = stalling(0.015);
+    let best_set = rare.set(rare.verdict.threshold).score;
+    assert!(rare.verdict.fixed.as_secs_f64() > 1.1 * best_set.timeout, "{rare:?}");
+    assert_matches!(rare.verdict.choice, Choice::Fixed(_), "{rare:?}");
 }

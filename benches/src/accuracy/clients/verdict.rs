@@ -24,10 +24,10 @@ pub enum Choice {
 pub struct Verdict {
     /// The threshold of that set.
     pub threshold: f64,
-    /// Its results.
-    pub best_set: Score,
-    /// The results of that fixed timeout.
-    pub best_fixed: Score,
+    /// That fixed timeout.
+    pub fixed: Duration,
+    /// The longest silence that it must outlast.
+    pub silence: Duration,
     /// Which of them to use.
     pub choice: Choice,
 }
@@ -49,21 +49,20 @@ impl Verdict {
             .filter(|(_, score)| ALIKE * score.timeout < advised.timeout)
             .min_by(|a, b| a.1.timeout.total_cmp(&b.1.timeout))
             .unwrap_or((settings.threshold, advised));
-        let fixed = round_up(server.best_fixed(advised.mistakes)).max(shortest);
-        let fixed = fixed.min(settings.timeout_max);
-        let best_fixed = server.score_fixed(fixed);
+        let silence = server.best_fixed(advised.mistakes);
+        let fixed = round_up(silence).max(shortest).min(settings.timeout_max);
         let as_fast = server.score_fixed(Duration::from_secs_f64(best_set.timeout));
         let more_mistakes = as_fast.mistakes.saturating_sub(advised.mistakes) as f64;
         let by_chance = SILENCES_MIN + 3.0 * (2.0 * advised.mistakes as f64).sqrt();
-        let choice = if best_fixed.timeout > ALIKE * best_set.timeout && more_mistakes >= by_chance
+        let choice = if fixed.as_secs_f64() > ALIKE * best_set.timeout && more_mistakes >= by_chance
         {
             Choice::Set
         } else {
             // The margin stops short of the next lost heartbeat.
-            let needed = server.best_fixed(advised.mistakes).max(settings.interval);
+            let needed = silence.max(settings.interval);
             let with_margin = round_up(needed + settings.interval / 2);
             Choice::Fixed(with_margin.max(fixed).min(settings.timeout_max))
         };
-        Self { threshold, best_set, best_fixed, choice }
+        Self { threshold, fixed, silence, choice }
     }
 }

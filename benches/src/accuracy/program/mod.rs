@@ -97,6 +97,9 @@ fn run_with(arguments: &Arguments, added: &[Spec]) -> anyhow::Result<()> {
         print(&terminal::recordings(&study.replays, &answers))?;
         answers
     } else {
+        let pair = specs.iter().copied().filter(|spec| ["ours", "fixed"].contains(&spec.name));
+        compare(&mut study, &Vec::from_iter(pair));
+        print(&terminal::lead(&study))?;
         let first = &study.replays[report::example(&study)];
         print(&terminal::measurement(first, &Advice::new(first, &question, &study.effort.draws)))?;
         let known: Vec<Spec> = specs.iter().copied().filter(registry::is_known).collect();

@@ -1,10 +1,13 @@
 //! The text below the first table: how the advised settings compare with the other rows, and
 //! why they made mistakes. Each sentence is derived from the figures.
 
+use std::time::Duration;
+
 use super::phrases::{counted, row_name, time};
 use super::settings::as_option;
 use super::text::Block;
 use crate::accuracy::answer::Advice;
+use crate::accuracy::answer::advice::FIXED_MARGIN;
 use crate::accuracy::answer::measurement::{Kind, Row, mistaken_silences};
 use crate::accuracy::answer::settings::round_up;
 use crate::accuracy::replay::Replay;
@@ -16,7 +19,7 @@ const ALIKE: f64 = 1.1;
 pub(super) fn conclusion(replay: &Replay, advice: &Advice) -> Vec<Block> {
     let mut blocks = Vec::from_iter(cause_of_mistakes(replay, advice).map(Block::Paragraph));
     let comparison = match advice.fixed {
-        Some(_) => for_fixed(replay, advice),
+        Some(timeout) => for_fixed(replay, advice, timeout),
         None => against_fixed(replay, advice),
     };
     blocks.push(Block::Paragraph(better_row(advice).unwrap_or_default() + &comparison));
@@ -29,7 +32,7 @@ fn cause_of_mistakes(replay: &Replay, advice: &Advice) -> Option<String> {
     let silences = match advice.fixed {
         Some(fixed) => {
             let all = replay.gaps().map(|gap| replay.silence(gap));
-            all.filter(|silence| silence.as_secs_f64() > fixed.setting).collect()
+            all.filter(|silence| *silence > fixed).collect()
         }
         None => mistaken_silences(replay, advised),
     };
@@ -68,11 +71,16 @@ fn cause_of_mistakes(replay: &Replay, advice: &Advice) -> Option<String> {
 
 /// The most accurate of the rows that are both faster and more accurate than the advice.
 fn better_row(advice: &Advice) -> Option<String> {
-    let advised = advice.trial();
+    let advised = advice.row().trial;
     let is_better =
         |row: &&Row| row.trial.timeout < advised.timeout && row.trial.mistakes < advised.mistakes;
     // The rows are sorted by their timeouts, so the fastest wins a tie.
-    let best = advice.rows.iter().filter(is_better).min_by_key(|row| row.trial.mistakes)?;
+    let best = advice
+        .rows
+        .iter()
+        .filter(|row| row.in_table)
+        .filter(is_better)
+        .min_by_key(|row| row.trial.mistakes)?;
     let name = match best.kind {
         Kind::Fixed => format!("the fixed timeout of {}", seconds(best.trial.timeout)),
         _ => row_name(best),
@@ -86,28 +94,43 @@ fn period(replay: &Replay, advice: &Advice) -> &'static str {
     if is_wrong_earlier { " after the warm-up" } else { "" }
 }
 
-fn for_fixed(replay: &Replay, advice: &Advice) -> String {
+fn for_fixed(replay: &Replay, advice: &Advice, timeout: Duration) -> String {
+    let silence = advice.silence.max(advice.early_silence);
+    let place = if silence > advice.silence { " in the warm-up" } else { "" };
+    let reason = if FIXED_MARGIN * silence >= advice.advised.settings.timeout_min() {
+        format!("it is {FIXED_MARGIN} times as long, because the next silence may be longer")
+    } else {
+        "it also tolerates a lost heartbeat".into()
+    };
     format!(
         "A fixed timeout is advised, because φ waits {} on average here, and gains no accuracy by \
-         that. In hindsight, {} would have been as accurate{}. The advice adds a margin, because \
-         the next silence may be longer.",
+         that. In hindsight, {} would have been as accurate{}. The advice waits {} longer than the \
+         silence of {}{place}: {reason}.",
         seconds(advice.advised.trial.timeout),
         time(advice.best_fixed),
-        period(replay, advice)
+        period(replay, advice),
+        time(timeout.saturating_sub(silence)),
+        time(silence)
     )
 }
 
 fn against_fixed(replay: &Replay, advice: &Advice) -> String {
-    let (fixed, advised) = (advice.best_fixed.as_secs_f64(), advice.advised.trial.timeout);
-    let is_faultless = advice.advised.trial.mistakes == 0;
-    let comparison = if fixed > ALIKE * advised {
-        "The advice waits less on average, because its timeout follows the link."
-    } else if advised <= ALIKE * fixed {
-        "The advice waits about as long."
-    } else if is_faultless {
-        "The advice waits longer, which leaves room for silences that this recording does not show."
+    let (fixed, advised) = (advice.best_fixed.as_secs_f64(), advice.row().trial);
+    let comparison = if fixed > ALIKE * advised.timeout {
+        "The advice waits less on average, because its timeout follows the link.".into()
+    } else if advised.timeout <= ALIKE * fixed {
+        "The advice waits about as long.".into()
     } else {
-        "The advice waits longer, and gains no accuracy by that here."
+        let gain = match advised.mistakes {
+            0 => "which leaves room for silences that this recording does not show",
+            _ => "and gains no accuracy by that here",
+        };
+        format!(
+            "On average, the advice waits {} longer than the silence of {} that this timeout must \
+             outlast, {gain}.",
+            seconds(advised.timeout - advice.silence.as_secs_f64()),
+            time(advice.silence)
+        )
     };
     let period = period(replay, advice);
     format!(
@@ -119,8 +142,6 @@ fn against_fixed(replay: &Replay, advice: &Advice) -> String {
 
 #[cfg(test)]
 mod tests {
-    use std::time::Duration;
-
     use super::*;
     use crate::accuracy::answer::Question;
     use crate::accuracy::answer::tests::{advice, replay, with_outages};
@@ -150,7 +171,7 @@ mod tests {
         let replay = replay(1_500, 200, |seq| Some(if seq % 100 == 0 { 30_000_000 } else { 0 }));
         let (advice, said) = (advice(&replay), said(&replay));
         assert!(advice.advised.trial.timeout > 1.0, "{:?}", advice.advised);
-        assert_eq!(advice.fixed.map(|it| (it.setting, it.mistakes)), Some((0.69, 0)));
+        assert_eq!((advice.row().trial.timeout, advice.row().trial.mistakes), (0.69, 0));
         assert!(said.contains("A fixed timeout is advised") && said.contains("230 ms"), "{said}");
     }
 
@@ -173,7 +194,12 @@ mod tests {
                 "{row:?}"
             );
         }
-        assert!(said(&replay).contains("as accurate after the warm-up"));
+        let said = said(&replay);
+        assert!(said.contains("as accurate after the warm-up"));
+        assert!(
+            said.contains("16.0 s longer than the silence of 8.00 s in the warm-up: it is 3 times"),
+            "{said}"
+        );
     }
 
     #[test]
@@ -194,7 +220,9 @@ mod tests {
     fn a_row_is_named_exactly_if_it_is_faster_and_more_accurate() {
         let replay = with_outages();
         let mut advice = advice(&replay);
-        advice.rows.retain(|row| row.kind != Kind::Phi && row.kind != Kind::LearntLimit);
+        advice
+            .rows
+            .retain(|row| row.in_table && row.kind != Kind::Phi && row.kind != Kind::LearntLimit);
         assert_eq!(better_row(&advice), None);
         advice.rows[0].trial.mistakes = advice.advised.trial.mistakes - 1;
         let said = better_row(&advice).unwrap();

@@ -28,7 +28,7 @@ pub fn advised(replay: &Replay, advice: &Advice) -> String {
     let mut blocks = vec![Block::Paragraph(measurement::recorded(replay))];
     blocks.extend(measurement::table(replay, advice));
     blocks.push(Block::Heading("Settings to copy".into()));
-    blocks.extend(advice.fixed.iter().flat_map(settings::for_fixed));
+    blocks.extend(advice.fixed.into_iter().flat_map(settings::for_fixed));
     blocks.extend(advice::settings(replay, &advice.advised));
     blocks.extend(advice::budget(replay, advice));
     blocks.extend(settings::for_cluster(replay, &advice.cluster));
@@ -51,7 +51,8 @@ pub fn details(replay: &Replay, answer: &Answer) -> String {
 
 /// One setting for all recorded links, for the detectors that most readers know.
 pub fn known_detectors(study: &Study) -> String {
-    markdown(&overview::known_detectors(study), 2)
+    markdown(overview::lead(study).as_slice(), 2)
+        + &markdown(&overview::known_detectors(study, false), 2)
 }
 
 /// A table of the advice on each recording. Empty unless there are several.

@@ -1,10 +1,13 @@
 //! The start of the report on a recording: what was recorded, and what each timeout costs.
 
 use super::conclusion::conclusion;
-use super::phrases::row_name;
+use super::phrases::{mistakes, row_name, time};
+use super::results::{self, Entry};
 use super::text::Block;
-use crate::accuracy::answer::Advice;
 use crate::accuracy::answer::measurement::{Kind, Row};
+use crate::accuracy::answer::{Advice, Trial};
+use crate::accuracy::baselines::fixed;
+use crate::accuracy::ours;
 use crate::accuracy::replay::Replay;
 use crate::number::{grouped, losses, seconds, short};
 
@@ -30,17 +33,41 @@ pub(super) fn recorded(replay: &Replay) -> String {
     text
 }
 
-pub(super) fn table(replay: &Replay, advice: &Advice) -> Vec<Block> {
-    let cells = |row: &Row| {
+pub(super) fn entries(replay: &Replay, advice: &Advice) -> Vec<Entry> {
+    let advised = advice.row();
+    let entry = |row: &Row| {
         let name = row_name(row) + if row.is_unlearnt(replay) { " †" } else { "" };
-        vec![name, seconds(row.trial.timeout), seconds(row.trial.detection), mistakes(replay, row)]
+        let mut entry = entry(replay, name, &row.trial);
+        entry.cells[3] += if has_confidence(row) { " *" } else { "" };
+        // The warm-up is mentioned where the row would seem better than it is.
+        let seems_as_good = row.trial.mistakes <= advised.trial.mistakes;
+        if row.early_mistakes > row.trial.mistakes
+            || (seems_as_good && row.early_mistakes > advised.early_mistakes)
+        {
+            entry.cells[3] +=
+                &format!(", but {} in the warm-up", grouped(row.early_mistakes as usize));
+        }
+        let detector = match row.kind {
+            Kind::Fixed => (fixed::SPEC.name, fixed::SPEC.label),
+            Kind::Phi => (ours::SPEC.name, ours::SPEC.label),
+            Kind::LearntLimit => (ours::RECOMMENDED.name, ours::RECOMMENDED.label),
+            Kind::Bounded => ("ours-bounded", "ours, bounded"),
+        };
+        Entry { detector, in_table: row.in_table, is_advised: row.is_advised, ..entry }
     };
-    let names = ["detector", "mean timeout", "crash detected after", "false suspicions"];
-    let mut rows = vec![names.map(String::from).to_vec()];
-    rows.extend(advice.rows.iter().map(cells));
-    let advised = advice.rows.iter().take_while(|row| !row.kind.is_advised()).count();
+    advice.rows.iter().map(entry).collect()
+}
+
+pub(super) fn entry(replay: &Replay, name: String, trial: &Trial) -> Entry {
+    let Trial { timeout, detection, mistakes: count, marks, .. } = *trial;
+    let rate = replay.per_hour(count);
+    let cells = [name, seconds(timeout), seconds(detection), mistakes(count, rate)];
+    Entry { timeout, rate, cells, marks, ..Entry::default() }
+}
+
+pub(super) fn table(replay: &Replay, advice: &Advice) -> Vec<Block> {
     let mut blocks =
-        vec![Block::MarkedTable(rows, 1 + advised), Block::Notes(notes(replay, advice))];
+        vec![results::table(&entries(replay, advice)), Block::Notes(notes(replay, advice))];
     blocks.extend(conclusion(replay, advice));
     blocks
 }
@@ -48,8 +75,9 @@ pub(super) fn table(replay: &Replay, advice: &Advice) -> Vec<Block> {
 fn notes(replay: &Replay, advice: &Advice) -> Vec<String> {
     let warm_up_ns = replay.arrivals[replay.first_gap].received_ns - replay.span_ns.start;
     let mut notes = vec![format!(
-        "Measured after a warm-up of {}. A plain φ row has no bounds on its timeout.",
-        seconds(warm_up_ns as f64 / 1e9)
+        "Measured after a warm-up of {}. A plain φ has no bounds; the others wait at least {}.",
+        seconds(warm_up_ns as f64 / 1e9),
+        time(advice.advised.settings.timeout_min())
     )];
     if advice.rows.iter().any(has_confidence) {
         notes.push(format!(
@@ -57,29 +85,14 @@ fn notes(replay: &Replay, advice: &Advice) -> Vec<String> {
             short(replay.per_hour(RULE_OF_THREE))
         ));
     }
-    if advice.rows.iter().any(|row| row.is_unlearnt(replay)) {
+    if advice.rows.iter().any(|row| row.in_table && row.is_unlearnt(replay)) {
         notes.push("† The recording is too short to learn this threshold.".into());
     }
     notes
 }
 
 fn has_confidence(row: &Row) -> bool {
-    (!(row.kind.is_advised() || row.kind == Kind::Bounded) || row.has_twin)
-        && row.trial.mistakes == 0
-        && row.early_mistakes == 0
-}
-
-fn mistakes(replay: &Replay, row: &Row) -> String {
-    let rate = |count| short(replay.per_hour(count));
-    let judged = match row.trial.mistakes {
-        0 if has_confidence(row) => "none *".to_owned(),
-        0 => "none".to_owned(),
-        count => format!("{} ({} an hour)", grouped(count as usize), rate(count)),
-    };
-    if row.early_mistakes > row.trial.mistakes {
-        return format!("{judged}, but {} in the warm-up", grouped(row.early_mistakes as usize));
-    }
-    judged
+    row.is_unfitted && row.trial.mistakes == 0 && row.early_mistakes == 0
 }
 
 #[cfg(test)]
@@ -100,7 +113,7 @@ mod tests {
         let replay = replay(300, 1_000, |_| Some(0));
         assert_eq!(row(&replay, "fixed timeout")[3], "none *");
         assert!(format!("{:?}", table(&replay, &advice(&replay))).contains("* Under 45.0 an hour"));
-        assert_eq!(row(&replay, "φ 5 (bounded) †")[3], "none");
+        assert_eq!(row(&replay, "φ 5, learnt limit †")[3], "none");
         assert_eq!(row(&replay, "fixed timeout (advised)")[3], "none");
         assert_ne!(row(&replay, "φ 2")[1], row(&replay, "φ 3 †")[1]);
     }
@@ -109,10 +122,14 @@ mod tests {
     fn the_table_reaches_the_advised_timeout_and_ends_with_the_best_fixed_one() {
         let replay = replay(15_000, 10, |seq| (seq % 1_000 < 920).then_some(0));
         let advice = advice(&replay);
-        let mut fixed = advice.rows.iter().filter(|row| row.kind == Kind::Fixed);
+        let mut fixed = advice.rows.iter().filter(|row| row.in_table && row.kind == Kind::Fixed);
         assert!(fixed.any(|row| row.trial.timeout >= advice.advised.trial.timeout));
         let said = format!("{:?}", conclusion(&replay, &advice));
-        assert!(said.contains("810 ms is the shortest") && said.contains("waits longer"), "{said}");
+        assert!(
+            said.contains("810 ms is the shortest")
+                && said.contains("longer than the silence of 810 ms"),
+            "{said}"
+        );
     }
 
     #[test]
@@ -121,7 +138,7 @@ mod tests {
             let text = plain(&table(&replay, &advice(&replay)));
             let starting = |start| text.lines().filter(|line| line.starts_with(start)).count();
             let starts =
-                ["→ fixed timeout (advised)", "→", "  φ 5 (bounded)", "  φ 5 (learnt", "† "];
+                ["→ fixed timeout (advised)", "→", "  φ 5, bounded", "  φ 5, learnt", "† "];
             assert_eq!(starts.map(starting), [1; 5], "{text}");
         }
     }
@@ -129,7 +146,7 @@ mod tests {
     #[test]
     fn an_outage_in_the_warm_up_is_shown() {
         let replay = replay(3_600, 1_000, |seq| (!(100..220).contains(&seq)).then_some(0));
-        for name in ["fixed timeout", "φ 5 (advised) †"] {
+        for name in ["fixed timeout", "φ 5, bounded † (advised)"] {
             assert_eq!(row(&replay, name)[3], "none, but 1 in the warm-up");
         }
     }

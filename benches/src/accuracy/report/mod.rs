@@ -16,8 +16,11 @@ mod page;
 mod phrases;
 mod plot;
 mod recording;
+mod results;
 mod settings;
 pub mod terminal;
+#[cfg(test)]
+mod tests;
 mod text;
 
 use std::path::{Path, PathBuf};

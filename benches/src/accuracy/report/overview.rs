@@ -3,7 +3,6 @@
 use super::text::Block;
 use crate::accuracy::answer::Answer;
 use crate::accuracy::baselines::tuned;
-use crate::accuracy::ours;
 use crate::accuracy::qos::geometric_mean;
 use crate::accuracy::registry::{KNOWN, shipped_name};
 use crate::accuracy::replay::Replay;
@@ -11,24 +10,46 @@ use crate::accuracy::study::{BUDGETS, OneForAll, Origin, Outcome, Study};
 use crate::accuracy::trace::Nature;
 use crate::number::{grouped, seconds, short};
 
+/// The rate of false suspicions at which [`lead`] compares.
+const LEAD_BUDGET: f64 = BUDGETS[1];
+
+/// φ against a fixed timeout, if both were run on enough heartbeats.
+pub(super) fn lead(study: &Study) -> Option<Block> {
+    let [phi, fixed] = ["ours", "fixed"].map(|name| timeout(study.outcome(name)?, LEAD_BUDGET));
+    let (phi, fixed) = phi.zip(fixed).filter(|_| study.supports(Nature::Recorded, LEAD_BUDGET))?;
+    Some(Block::Lead(format!(
+        "With one setting for all {} recordings, and a false suspicion after at most {} heartbeats \
+         on each, φ waits {} heartbeat intervals on average, and a fixed timeout waits {}.",
+        study.long(Nature::Recorded).count(),
+        one_in(LEAD_BUDGET),
+        short(phi),
+        short(fixed)
+    )))
+}
+
+/// The mean timeout of φ in that sentence.
+pub(super) fn lead_timeout(study: &Study) -> Option<f64> {
+    timeout(study.outcome("ours")?, LEAD_BUDGET)
+}
+
 /// One setting for all links, for the detectors that most readers know. Empty if none was run.
-pub(super) fn known_detectors(study: &Study) -> Vec<Block> {
+pub(super) fn known_detectors(study: &Study, has_own_traces: bool) -> Vec<Block> {
     let (budgets, unsupported) = supported(study, Nature::Recorded, &BUDGETS);
     let mut rows = Vec::new();
-    let mut timeouts = Vec::new();
     for (name, label) in KNOWN {
         let Some(shipped) = study.outcome(name) else { continue };
         let tuned = study.outcome(&format!("{name}{}", tuned::SUFFIX));
         let cells = budgets.iter().map(|&budget| match tuned {
-            Some(tuned) => format!("{} ({})", cell(tuned, budget), cell(shipped, budget)),
+            Some(tuned) => {
+                // The tuned settings were chosen on the whole built-in recordings, not on these.
+                let [one, other] =
+                    [tuned, shipped].map(|it| timeout(it, budget).unwrap_or(f64::MAX));
+                let better = if one <= other { tuned } else { shipped };
+                format!("{} ({})", cell(better, budget), cell(shipped, budget))
+            }
             None => cell(shipped, budget),
         });
         rows.push([label.to_owned()].into_iter().chain(cells).collect());
-        let middle = result(tuned.unwrap_or(shipped), BUDGETS[1]).filter(|one| one.knob.is_some());
-        // The sentence below compares detectors, not two settings of one.
-        if shipped.spec.name != ours::RECOMMENDED.name && budgets.contains(&BUDGETS[1]) {
-            timeouts.extend(middle.map(|one| (one.timeout, label)));
-        }
     }
     if rows.is_empty() || budgets.is_empty() {
         return Vec::new();
@@ -43,26 +64,19 @@ pub(super) fn known_detectors(study: &Study) -> Vec<Block> {
             study.long(Nature::Recorded).count()
         )),
     ];
-    timeouts.sort_by(|a, b| a.0.total_cmp(&b.0));
-    if let [(least, first), (next, second), ..] = timeouts[..] {
-        blocks.push(Block::Lead(format!(
-            "At one false suspicion in 1,000 heartbeats, {first} waits least of these: {} \
-             intervals. Next is {second} with {}.",
-            short(least),
-            short(next)
-        )));
-    }
     let names = budgets.iter().map(|budget| one_in(*budget));
     rows.insert(0, ["false suspicions allowed".to_owned()].into_iter().chain(names).collect());
     blocks.push(Block::Table(rows));
     let notes = [
-        "A rival's first figure is with all its settings tuned. In brackets it is as shipped, with \
-         only its threshold changed, and — means that no threshold is enough.",
+        "A rival's first figure is the better of its tuned and its shipped settings. In brackets it \
+         is as shipped, with only its threshold changed, \
+         and — means that no threshold is enough.",
         "The figures are geometric means over the recordings. All settings are chosen in \
          hindsight. The built-in recordings were used to tune both the rivals and phi-detector, so \
          a small lead may not hold elsewhere.",
-        "For settings that suit your own network, pass a log of ping with `--trace`.",
     ];
+    let hint = "For settings that suit your own network, pass a log of ping with `--trace`.";
+    let notes = notes.into_iter().chain((!has_own_traces).then_some(hint));
     blocks.push(Block::List(unsupported.into_iter().chain(notes.map(String::from)).collect()));
     blocks
 }
@@ -91,6 +105,10 @@ fn one_in(budget: f64) -> String {
 
 fn result(outcome: &Outcome, budget: f64) -> Option<&OneForAll> {
     outcome.one_for_all.iter().find(|one| one.nature == Nature::Recorded && one.budget == budget)
+}
+
+fn timeout(outcome: &Outcome, budget: f64) -> Option<f64> {
+    result(outcome, budget).filter(|one| one.knob.is_some()).map(|one| one.timeout)
 }
 
 fn cell(outcome: &Outcome, budget: f64) -> String {
@@ -130,7 +148,7 @@ pub(super) fn defaults(study: &Study) -> Vec<Block> {
 pub(super) fn recordings(replays: &[Replay], answers: &[(usize, Answer)]) -> Vec<Block> {
     let row = |(trace, answer): &(usize, Answer)| {
         let (replay, advice) = (&replays[*trace], &answer.advice);
-        let trial = advice.trial();
+        let trial = advice.row().trial;
         [
             replay.name.clone(),
             seconds(replay.judged_length()),

@@ -11,21 +11,27 @@ use crate::number::{grouped, seconds, short};
 pub(super) const DETECTION: &str = "detection time, mean / p99";
 pub(super) const PER_HOUR: &str = "false suspicions per hour (count)";
 
-/// The name of a kind of detector in the page's chart.
-pub(super) fn kind_name(kind: Kind) -> &'static str {
-    match kind {
-        Kind::Fixed => "fixed timeout",
-        Kind::Phi => "φ",
-        Kind::LearntLimit => "φ (learnt limit)",
-        Kind::Advised => "φ (advised)",
-        Kind::Bounded => "φ (bounded)",
-        Kind::AdvisedFixed => "fixed timeout (advised)",
+/// The name of a row of the first table.
+pub(super) fn row_name(row: &Row) -> String {
+    let threshold = row.trial.setting;
+    match row.kind {
+        Kind::Fixed => "fixed timeout".into(),
+        Kind::Phi => format!("φ {threshold}"),
+        Kind::LearntLimit => format!("φ {threshold}, learnt limit"),
+        Kind::Bounded => format!("φ {threshold}, bounded"),
     }
 }
 
-/// The name of a row of the first table: that of its kind, with the threshold after the φ.
-pub(super) fn row_name(row: &Row) -> String {
-    kind_name(row.kind).replace('φ', &format!("φ {}", row.trial.setting))
+/// False suspicions, and in brackets their hourly `rate`.
+pub(super) fn mistakes(count: u64, rate: f64) -> String {
+    match count {
+        0 => "none".into(),
+        _ => format!("{} ({} an hour)", grouped(count as usize), hourly(rate)),
+    }
+}
+
+pub(super) fn hourly(rate: f64) -> String {
+    if rate < 1_000.0 { short(rate) } else { grouped(rate.round() as usize) }
 }
 
 /// A number of things in words: "no outage", "1 outage", "2 outages".
@@ -47,5 +53,5 @@ pub(super) fn detection(trial: &Trial) -> String {
 
 /// A rate of false suspicions, and in brackets their number.
 pub(super) fn per_hour(replay: &Replay, mistakes: u64) -> String {
-    format!("{} ({})", short(replay.per_hour(mistakes)), grouped(mistakes as usize))
+    format!("{} ({})", hourly(replay.per_hour(mistakes)), grouped(mistakes as usize))
 }

@@ -4,6 +4,7 @@
 use super::phrases::{DETECTION, PER_HOUR, detection, per_hour, time};
 use super::settings::longest_timeout;
 use super::text::Block;
+use crate::accuracy::answer::measurement::Kind;
 use crate::accuracy::answer::silences::{Place, Silence};
 use crate::accuracy::answer::{Answer, Trial};
 use crate::accuracy::replay::Replay;
@@ -52,10 +53,13 @@ pub(super) fn other_settings(replay: &Replay, answer: &Answer) -> Vec<Block> {
         .iter()
         .filter(|one| THRESHOLDS.contains(&one.settings.threshold))
         .map(|one| cells(one.settings.threshold.to_string(), &one.trial));
+    let threshold = answer.advice.advised.settings.threshold;
+    let unbounded =
+        answer.advice.rows.iter().find(|it| it.kind == Kind::Phi && it.trial.setting == threshold);
     let limits = answer.bounded[..=row]
         .iter()
         .map(|sweep| cells(longest_timeout(&sweep[column].settings, time), &sweep[column].trial))
-        .chain([cells("no bounds".into(), &answer.unbounded[column])]);
+        .chain(unbounded.map(|row| cells("no bounds".into(), &row.trial)));
     vec![
         Block::Heading("With one setting changed".into()),
         Block::table(["threshold", "mean timeout", DETECTION, PER_HOUR], thresholds),

@@ -4,7 +4,6 @@ use std::time::Duration;
 
 use super::phrases::{counted, time};
 use super::text::Block;
-use crate::accuracy::answer::Trial;
 use crate::accuracy::answer::cluster::{ClusterAdvice, ClusterSettings};
 use crate::accuracy::answer::settings::Settings;
 use crate::accuracy::replay::Replay;
@@ -25,8 +24,7 @@ pub(super) fn for_detector(settings: &Settings) -> [Block; 2] {
     [Block::Paragraph("For the detector:".into()), Block::Rust(code)]
 }
 
-pub(super) fn for_fixed(timeout: &Trial) -> [Block; 2] {
-    let timeout = Duration::from_micros((timeout.setting * 1e6).round() as u64);
+pub(super) fn for_fixed(timeout: Duration) -> [Block; 2] {
     let code = format!("let timeout = {};", in_rust(timeout));
     [Block::Paragraph("For a fixed timeout, as advised:".into()), Block::Rust(code)]
 }

@@ -15,7 +15,7 @@ pub fn measurement(replay: &Replay, advice: &Advice) -> String {
 /// The settings to copy.
 pub fn settings(replay: &Replay, advice: &Advice) -> String {
     let mut blocks = Vec::from_iter(advice::warning(replay, advice));
-    blocks.extend(match &advice.fixed {
+    blocks.extend(match advice.fixed {
         Some(timeout) => settings::for_fixed(timeout),
         None => settings::for_detector(&advice.advised.settings),
     });
@@ -23,9 +23,14 @@ pub fn settings(replay: &Replay, advice: &Advice) -> String {
     plain(&blocks)
 }
 
+/// φ against a fixed timeout on all recorded links.
+pub fn lead(study: &Study) -> String {
+    plain(overview::lead(study).as_slice())
+}
+
 /// One setting for all recorded links, for the detectors that most readers know.
 pub fn known_detectors(study: &Study) -> String {
-    plain(&overview::known_detectors(study))
+    plain(&overview::known_detectors(study, false))
 }
 
 /// A table of the advice on each recording.

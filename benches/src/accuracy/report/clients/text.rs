@@ -1,9 +1,12 @@
 //! What the report says about a server's log. Each sentence is derived from the figures.
 
 use crate::accuracy::answer::Basis;
+use crate::accuracy::baselines::fixed;
 use crate::accuracy::clients::answer::{Answer, Row};
+use crate::accuracy::clients::replay::Score;
 use crate::accuracy::clients::verdict::{Choice, Verdict};
-use crate::accuracy::report::phrases::{counted, time};
+use crate::accuracy::report::phrases::{counted, hourly, mistakes, time};
+use crate::accuracy::report::results::{self, Entry};
 use crate::accuracy::report::settings::{as_option, in_rust};
 use crate::accuracy::report::text::Block;
 use crate::number::{grouped, seconds, short};
@@ -22,36 +25,29 @@ pub(super) fn recorded(answer: &Answer) -> String {
     )
 }
 
-pub(super) fn table(answer: &Answer) -> Vec<Block> {
-    let advised = answer.advised_row();
-    let cells = |(place, row): (usize, &Row)| {
-        let name = row.threshold.map_or("fixed timeout".into(), |it| format!("PeerSet, φ {it}"));
-        let name = name + if Some(place) == advised { " (advised)" } else { "" };
-        let mut mistakes = match row.score.mistakes {
-            0 if answer.reconnections == 0 => "none".into(),
-            0 => "0".into(),
-            count => {
-                format!("{} ({} an hour)", grouped(count as usize), per_hour(answer, count as f64))
-            }
+pub(super) fn entries(answer: &Answer) -> Vec<Entry> {
+    let advised = answer.advised();
+    let entry = |row: &Row| {
+        let (detector, name) = match row.threshold {
+            Some(threshold) => (("peer-set", "PeerSet"), format!("PeerSet, φ {threshold}")),
+            None => ((fixed::SPEC.name, fixed::SPEC.label), fixed::SPEC.label.into()),
         };
-        if answer.reconnections > 0 {
-            mistakes += &format!(" + {} *", grouped(answer.reconnections));
-        }
-        vec![name, seconds(row.score.timeout), seconds(answer.detection(&row.score)), mistakes]
+        let Score { timeout, mistakes: count } = row.score;
+        let rate = count as f64 * 3_600.0 / answer.judged_length();
+        let cells =
+            [name, seconds(timeout), seconds(answer.detection(&row.score)), mistakes(count, rate)];
+        let (in_table, is_advised) = (row.in_table, Some(row) == advised);
+        Entry { detector, timeout, rate, cells, in_table, is_advised, ..Entry::default() }
     };
-    let names = ["detector", "mean timeout", "crash detected after", "false suspicions"];
-    let mut rows = vec![names.map(String::from).to_vec()];
-    rows.extend(answer.rows.iter().enumerate().map(cells));
-    let table = match advised {
-        Some(place) => Block::MarkedTable(rows, 1 + place),
-        None => Block::Table(rows),
-    };
-    vec![table, Block::Notes(notes(answer))]
+    answer.rows.iter().map(entry).collect()
+}
+
+pub(super) fn table(answer: &Answer) -> Vec<Block> {
+    vec![results::table(&entries(answer)), Block::Notes(notes(answer))]
 }
 
 fn per_hour(answer: &Answer, count: f64) -> String {
-    let rate = count * 3_600.0 / answer.judged_length();
-    if rate < 1_000.0 { short(rate) } else { grouped(rate.round() as usize) }
+    hourly(count * 3_600.0 / answer.judged_length())
 }
 
 fn notes(answer: &Answer) -> Vec<String> {
@@ -63,8 +59,9 @@ fn notes(answer: &Answer) -> Vec<String> {
     )];
     if answer.reconnections > 0 {
         notes.push(format!(
-            "* Silences of more than {limit}. Each is a false suspicion too, unless the client \
-             really was gone and has reconnected."
+            "Each row includes {} of more than {limit}. Such a silence is a false suspicion, unless \
+             the client really was gone and has reconnected.",
+            counted(answer.reconnections as u64, "silence")
         ));
     }
     if answer.outages > 0 {
@@ -80,7 +77,8 @@ fn notes(answer: &Answer) -> Vec<String> {
 pub(super) fn advice(answer: &Answer) -> Vec<Block> {
     let mut blocks = Vec::from_iter(too_short(answer).map(Block::Lead));
     if answer.longer_limit.is_none() {
-        blocks.extend([Block::Lead(comparison(answer)), Block::Paragraph(basis(answer))]);
+        let basis = margin(answer) + &origin_of_threshold(answer);
+        blocks.extend([Block::Lead(comparison(answer)), Block::Paragraph(basis)]);
     }
     if let Some(length) = answer.cut_off {
         blocks.push(Block::Paragraph(format!(
@@ -121,15 +119,20 @@ pub fn longer_limit(answer: &Answer) -> Option<String> {
 
 fn too_many_longer(answer: &Answer, option: &str) -> [Block; 2] {
     let limit = time(answer.settings.timeout_max);
+    let budget = match answer.allowed {
+        Some(_) => "your budget",
+        None => "the default budget of one in 10,000 heartbeats",
+    };
     let lead = format!(
-        "Do not shorten your timeout: the log has {} of more than {limit}, or {} an hour, which is \
-         more than the budget allows. They may be lost heartbeats of live clients.",
+        "Do not shorten your timeout: the log has {} of more than {limit}, or {} an hour, and \
+         {budget} allows {}. They may be lost heartbeats of live clients.",
         counted(answer.reconnections as u64, "silence"),
-        per_hour(answer, answer.reconnections as f64)
+        per_hour(answer, answer.reconnections as f64),
+        grouped(answer.reconnections_max)
     );
     let next = format!(
-        "If you know that they are reconnections, choose from the table, and ignore the second \
-         figure in each row. Otherwise run this again with `{option}`."
+        "If you know that they are reconnections, subtract them from each row, and choose from the \
+         table. Otherwise run this again with `{option}`."
     );
     [Block::Lead(lead), Block::Paragraph(next)]
 }
@@ -146,17 +149,17 @@ fn too_short(answer: &Answer) -> Option<String> {
 }
 
 fn comparison(answer: &Answer) -> String {
-    let Verdict { threshold, best_set, best_fixed, choice } = &answer.verdict;
+    let Verdict { threshold, fixed, choice, .. } = answer.verdict;
+    let (best_set, best_fixed) = (&answer.set(threshold).score, &answer.fixed(fixed).score);
     let conclusion = match choice {
         Choice::Set => "a `PeerSet` is better than a fixed timeout",
         Choice::Fixed(_) => {
             "a `PeerSet` is not clearly better, so use a fixed timeout, which is simpler"
         }
     };
-    let accuracy = match (answer.advised.mistakes, answer.reconnections) {
-        (0, 0) => "Without a false suspicion".into(),
-        (0, _) => "If it suspects only in the longer silences".into(),
-        (count, _) => format!("With at most {}", counted(count, "false suspicion")),
+    let accuracy = match answer.set(answer.settings.threshold).score.mistakes {
+        0 => "Without a false suspicion".into(),
+        count => format!("With at most {}", counted(count, "false suspicion")),
     };
     format!(
         "On this log, {conclusion}. {accuracy}, a set with a threshold of {threshold} detects a crash \
@@ -167,25 +170,25 @@ fn comparison(answer: &Answer) -> String {
     )
 }
 
-fn basis(answer: &Answer) -> String {
-    if let Choice::Fixed(timeout) = answer.verdict.choice {
-        if timeout.as_secs_f64() <= answer.verdict.best_fixed.timeout {
-            return origin_of_threshold(answer);
-        }
-        return format!(
-            "That timeout is chosen in hindsight, so the advised one of {} has a margin. {}",
+/// Why the advice is slower than a row that is as accurate.
+fn margin(answer: &Answer) -> String {
+    let Verdict { threshold, fixed, silence, choice } = answer.verdict;
+    let advised = answer.settings.threshold;
+    match choice {
+        Choice::Fixed(timeout) if timeout > fixed => format!(
+            "That timeout is chosen in hindsight, so the advised one of {} waits {} longer than the \
+             silence of {} that it must outlast. ",
             time(timeout),
-            origin_of_threshold(answer)
-        );
+            time(timeout.saturating_sub(silence)),
+            time(silence)
+        ),
+        Choice::Set if threshold != advised => format!(
+            "A threshold of {threshold} is as accurate only in hindsight, so {advised} is advised, \
+             which waits {} longer on average. ",
+            seconds(answer.set(advised).score.timeout - answer.set(threshold).score.timeout)
+        ),
+        _ => String::new(),
     }
-    let (advised, fastest) = (answer.settings.threshold, answer.verdict.threshold);
-    if fastest == advised {
-        return origin_of_threshold(answer);
-    }
-    format!(
-        "A threshold of {fastest} is as accurate only in hindsight, so {advised} is advised. {}",
-        origin_of_threshold(answer)
-    )
 }
 
 fn origin_of_threshold(answer: &Answer) -> String {
@@ -203,11 +206,12 @@ fn origin_of_threshold(answer: &Answer) -> String {
         ),
         _ => format!("The threshold of {threshold} is calculated from {budget}."),
     };
-    if answer.advised.mistakes as f64 > allowed.round() {
+    let mistakes = answer.set(threshold).score.mistakes;
+    if mistakes as f64 > allowed.round() {
         text += &format!(
             " The set exceeds it on this log, even with a higher threshold: it makes {}, and the \
              budget allows {}.",
-            counted(answer.advised.mistakes, "false suspicion"),
+            counted(mistakes, "false suspicion"),
             grouped(allowed.round() as usize)
         );
     }
@@ -266,11 +270,14 @@ mod tests {
         };
         let answer = with_limit(Duration::from_millis(1_500));
         let said = plain(&table(&answer)) + &plain(&advice(&answer));
-        assert!(said.contains(&format!("0 + {} *", grouped(answer.reconnections))), "{said}");
+        assert!(
+            said.contains(&format!("Each row includes {} silences", grouped(answer.reconnections))),
+            "{said}"
+        );
         assert!(["none", "advised", "let "].iter().all(|it| !said.contains(it)), "{said}");
         assert_eq!(longer_limit(&answer).unwrap(), "--timeout-max 4s");
         let answer = with_limit(Duration::from_secs(4));
-        assert!(answer.rows[answer.advised_row().unwrap()].score.timeout > 2.0);
+        assert!(answer.advised().unwrap().score.timeout > 2.0);
     }
 
     #[test]
@@ -280,8 +287,8 @@ mod tests {
         let answer = Answer::new(log(stalls), &question, false).unwrap();
         let said = plain(&advice(&answer));
         assert!(said.trim_start().starts_with("The log is too short"), "{said}");
-        let as_accurate =
-            answer.rows.iter().find(|row| row.score.mistakes <= answer.advised.mistakes);
+        let advised = answer.advised().unwrap().score;
+        let as_accurate = answer.rows.iter().find(|row| row.score.mistakes <= advised.mistakes);
         assert!(
             as_accurate.unwrap().threshold.is_some() && answer.verdict.choice == Choice::Set,
             "{said}"

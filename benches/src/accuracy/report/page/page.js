@@ -1,84 +1,67 @@
-// The controls. Text from the data enters the page only through `textContent` and `append`.
+// The controls. They only select from the data, whose text enters the page only through `textContent`
+// and `append`.
 
-const data = JSON.parse(document.getElementById('data').textContent)
+const { views, command } = JSON.parse(document.getElementById('data').textContent)
 const byId = id => document.getElementById(id)
 
-// Okabe and Ito's colours, which people with colour blindness can distinguish, and then others.
-const COLOURS = ['#0072b2', '#d55e00', '#009e73', '#cc79a7', '#e69f00', '#56b4e9', '#968c14']
-const colour = index => COLOURS[index] ?? `hsl(${index * 137 % 360} 55% 52%)`
-
+const UNITS = { tick: tickTime, xTitle: 'mean timeout', yTitle: 'false suspicions per hour' }
 // The links have different intervals, so their comparison needs other units than a single one.
 const UNITS_OF_ALL = {
-  timeout: intervals => `${short(intervals)} intervals`,
   tick: short,
-  rate: 'per 1,000 heartbeats',
   xTitle: 'mean timeout, in heartbeat intervals',
   yTitle: 'false suspicions per 1,000 heartbeats, on the worst link',
 }
 
-const views = [data.all, ...data.recordings].filter(Boolean)
 // The detectors that the user has shown or hidden, by their labels.
 const choices = new Map()
 const isShown = ({ label, shown }) => choices.get(label) ?? shown
 let view
 
-// The place of the timeout that is closest to the wanted one.
-function nearest(timeouts, wanted) {
-  const distances = timeouts.map(timeout => Math.abs(Math.log(timeout / wanted)))
-  return distances.indexOf(Math.min(...distances))
+function setSlider(id, place, label) {
+  const slider = byId(id)
+  slider.value = place
+  slider.ariaValueText = slider.nextElementSibling.textContent = label
 }
 
 function draw() {
-  const units = view === data.all ? UNITS_OF_ALL : UNITS
-  const [slider, timeout] = [byId('timeout'), view.steps[byId('timeout').value]]
-  slider.ariaValueText = slider.nextElementSibling.textContent = units.timeout(timeout)
-  const lines = view.detectors.map((detector, index) => ({ ...detector, colour: colour(index) }))
-  const visible = lines.filter(isShown)
-  const points = drawCurves(byId('curves'), visible, units, view.advised, timeout)
+  const place = byId('timeout').valueAsNumber
+  const stop = view.chart.stops[place]
+  const lines = view.chart.detectors.map((it, at) => ({ ...it, picked: it.points[stop?.picks[at]] })).filter(isShown)
+  setSlider('timeout', place, stop?.label ?? '')
+  drawCurves(byId('curves'), lines, view.isOfAll ? UNITS_OF_ALL : UNITS, stop)
+  byId('ring').hidden = !byId('curves').querySelector('.advice')
   byId('readout').replaceChildren()
-  visible.forEach((line, index) => {
+  for (const { label, colour, picked, points } of lines) {
     const row = element(byId('readout'), 'tr')
-    row.style.setProperty('--colour', line.colour)
-    element(row, 'th', { scope: 'row', textContent: line.label })
-    element(row, 'td', { textContent: readout(line.trials, timeout, points[index], units) })
-  })
-  if (view === data.all) return
-  // Only a setting that was replayed has marks.
-  const lanes = visible.map(({ label, colour, trials }) => {
-    const trial = trials[nearest(trials.map(trial => trial.timeout), timeout)]
-    return { label: `${label}, at ${time(trial.timeout)}`, colour, trial }
-  })
-  drawTimeline(byId('timeline'), view, lanes)
-}
-
-function readout(trials, timeout, point, units) {
-  if (point) {
-    if (point.rate === 0) return 'no false suspicion'
-    return `${point.isEstimate ? 'about ' : ''}${short(point.rate)} ${units.rate}`
+    row.style.setProperty('--colour', colour)
+    const [name, timeout, , mistakes] = picked?.cells ?? [label, '', '', `measured only from ${points[0]?.cells[1]}`]
+    const head = element(row, 'th', { scope: 'row', textContent: name.startsWith(label) ? name : label })
+    if (!name.startsWith(label)) element(head, 'small', { textContent: name })
+    for (const textContent of [timeout, points.length > 0 ? mistakes : '']) element(row, 'td', { textContent })
   }
-  const timeouts = trials.map(trial => trial.timeout).filter(timeout => timeout > 0)
-  const [least, most] = [Math.min(...timeouts), Math.max(...timeouts)]
-  return timeout < least ? `waits at least ${units.timeout(least)}` : `waits at most ${units.timeout(most)}`
+  if (view.silences) drawTimeline(byId('timeline'), view, lines.filter(line => line.picked))
 }
 
 function chooseSettings(row, column) {
-  const [threshold, limit, settings] = [byId('threshold'), byId('limit'), view.bounded[row][column]]
-  limit.value = row
-  threshold.value = column
-  threshold.ariaValueText = threshold.nextElementSibling.textContent = short(settings.threshold)
-  limit.ariaValueText = limit.nextElementSibling.textContent = settings.timeoutMax ? time(settings.timeoutMax) : 'learnt'
+  const settings = view.bounded[row][column]
+  setSlider('limit', row, settings.limit)
+  setSlider('threshold', column, settings.threshold)
   byId('reset').disabled = row === view.advisedAt[0] && column === view.advisedAt[1]
   writeBlocks(byId('settings'), settings.text)
 }
 
-function showView() {
-  view = views[byId('recording').selectedIndex]
+// Shows a recording at a timeout, or where it opens if its slider has no such stop.
+function showView(place, timeout) {
+  view = views[place]
+  byId('recording').selectedIndex = place
   byId('recorded').textContent = view.recorded
-  for (const id of ['measurement', 'overview', 'fixed', 'cluster', 'budget', 'holdout', 'outline']) {
+  for (const id of ['lead', 'measurement', 'overview', 'fixed', 'cluster', 'budget', 'holdout', 'outline']) {
     writeBlocks(byId(id), view[id] ?? [])
   }
+  writeSentence(byId('read-as'), view.readAs ? `The file was read as a ${view.readAs}.` : '')
+  const { detectors, stops, start } = view.chart
   byId('choices').replaceChildren(byId('choices').querySelector('legend'))
-  for (const detector of view.detectors) {
+  for (const detector of detectors) {
     const choice = element(byId('choices'), 'label')
     const box = element(choice, 'input', { type: 'checkbox', checked: isShown(detector), autocomplete: 'off' })
     choice.append(' ', detector.label)
@@ -87,11 +70,11 @@ function showView() {
       draw()
     })
   }
-  byId('timeout').max = view.steps.length - 1
-  byId('timeout').value = nearest(view.steps, view.start)
-  byId('of-one').hidden = byId('ring').hidden = view === data.all
-  if (view !== data.all) {
-    writeSentence(byId('read-as'), view.readAs ? `The file was read as a ${view.readAs}.` : '')
+  const wanted = stops.findIndex(stop => stop.timeout === timeout)
+  byId('timeout').max = stops.length - 1
+  byId('timeout').value = wanted < 0 ? start : wanted
+  byId('of-one').hidden = !view.bounded
+  if (view.bounded) {
     byId('limit').max = view.bounded.length - 1
     byId('threshold').max = view.bounded[0].length - 1
     chooseSettings(...view.advisedAt)
@@ -99,14 +82,29 @@ function showView() {
   draw()
 }
 
+function readAddress() {
+  const address = new URLSearchParams(location.hash.slice(1))
+  const place = views.findIndex(({ name }) => name === address.get('recording'))
+  showView(Math.max(place, 0), Number(address.get('timeout')))
+}
+
+function writeAddress() {
+  const timeout = view.chart.stops[byId('timeout').value]?.timeout
+  history.replaceState(null, '', `#${new URLSearchParams({ recording: view.name, timeout })}`)
+}
+
 for (const { name } of views) element(byId('recording'), 'option', { textContent: name })
-const quick = data.quickRows ? ` It used only the first ${short(data.quickRows)} heartbeats of each recording.` : ''
-byId('command').textContent = `Written by: ${data.command}.${quick}`
-byId('recording').addEventListener('change', showView)
+byId('command').textContent = command
+byId('recording').addEventListener('change', () => {
+  showView(byId('recording').selectedIndex)
+  writeAddress()
+})
 byId('timeout').addEventListener('input', draw)
+byId('timeout').addEventListener('change', writeAddress)
 byId('controls').addEventListener('input', () => {
   chooseSettings(byId('limit').valueAsNumber, byId('threshold').valueAsNumber)
 })
 byId('reset').addEventListener('click', () => chooseSettings(...view.advisedAt))
 addEventListener('resize', draw)
-showView()
+addEventListener('hashchange', readAddress)
+readAddress()

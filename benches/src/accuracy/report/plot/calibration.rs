@@ -6,7 +6,6 @@ use crate::accuracy::calibration::Level;
 use crate::accuracy::study::{Calibration, Study};
 use crate::accuracy::trace::Nature;
 use crate::plot::frame::{self, FONT};
-use crate::plot::style::Style;
 use crate::plot::{Area, Drawn};
 
 const COLUMNS: usize = 3;
@@ -43,11 +42,11 @@ pub(crate) fn draw(study: &Study) -> Drawn<String> {
 
 fn detector(area: &Area<'_>, study: &Study, index: usize, calibration: &Calibration) -> Drawn {
     let outcome = &study.outcomes[index];
-    let style = if outcome.spec.name == "ours" { Style::OWN } else { Style::nth(0) };
+    let (name, style) = super::look(outcome.spec.name, outcome.spec.label);
     let mut chart = ChartBuilder::on(area)
         .margin(8)
         .margin_right(14)
-        .caption(outcome.spec.label, (FONT, 18))
+        .caption(name, (FONT, 18))
         .x_label_area_size(36)
         .y_label_area_size(44)
         .build_cartesian_2d(0.0..PHI_MAX, 0.0..PHI_MAX)?;

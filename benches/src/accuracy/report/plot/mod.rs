@@ -1,4 +1,4 @@
-//! The four charts; a detector has the same colour in all that show several.
+//! The four charts; a detector has the same name and colour in all, and on the page.
 
 mod calibration;
 mod detectors;
@@ -7,7 +7,7 @@ mod one_threshold;
 mod per_link;
 
 pub(super) use calibration::draw as calibration;
-pub(super) use detectors::lines;
+pub(super) use detectors::{lines, look};
 pub(super) use halves::draw as halves;
 pub(super) use one_threshold::draw as one_threshold;
 pub(super) use per_link::draw as per_link;
