@@ -43,7 +43,7 @@ fn the_page_shows_what_a_setting_does() {
     files.iter().for_each(|file| write_trace(file));
     let [first, second] = files.each_ref().map(|file| file.to_str().unwrap());
     let out = directory.path().to_str().unwrap();
-    let options = ["--quick", "--detectors", "ours,fixed,cassandra", "--out", out];
+    let options = ["--quick", "--detectors", "ours,ours-recommended,fixed,cassandra", "--out", out];
     let output = accuracy(&[&options[..], &["--trace", first, "--trace", second]].concat());
     assert!(output.status.success(), "{output:?}");
     browser.open(&format!("file://{out}/report.html"));

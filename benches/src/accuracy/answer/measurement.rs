@@ -121,7 +121,7 @@ pub(super) fn rows(
         for other in (0..rows.len()).filter(|other| *other != kept) {
             if rows[other].in_table && !rows[other].is_advised && rows[other].is_like(&rows[kept]) {
                 rows[other].in_table = false;
-                rows[kept].is_unfitted |= rows[other].is_unfitted;
+                rows[kept].is_unfitted |= rows[kept].is_advised && rows[other].is_unfitted;
             }
         }
     }
@@ -129,7 +129,7 @@ pub(super) fn rows(
     rows
 }
 
-/// The fixed timeouts of a chart: the round ones from `shortest` to `longest`, and each of the
+/// The fixed timeouts of a chart: the round ones above `shortest` up to `longest`, and each of the
 /// `means` of φ. Without those, φ could seem to win between two steps.
 pub(crate) fn steps(
     shortest: Duration,
@@ -137,7 +137,7 @@ pub(crate) fn steps(
     means: impl Iterator<Item = f64>,
 ) -> Vec<Duration> {
     let round = round_timeouts().map(Duration::from_secs_f64);
-    let round = round.filter(|timeout| (shortest..=longest).contains(timeout));
+    let round = round.filter(|timeout| shortest < *timeout && *timeout <= longest);
     round.chain(means.filter_map(|mean| Duration::try_from_secs_f64(mean).ok())).collect()
 }
 

@@ -20,6 +20,7 @@ use crate::accuracy::ours;
 use crate::accuracy::replay::Replay;
 pub use advice::{Advice, Basis, Question};
 use holdout::Holdout;
+use settings::Settings;
 use silences::Silence;
 pub use trial::{Replayed, Trial};
 
@@ -54,14 +55,15 @@ impl Answer {
             insert_sorted(&mut timeouts_max, settings.timeout_max);
         }
         timeouts_max.retain(|max| *max > advised.interval && *max <= ours::TIMEOUT_LIMIT);
-        let mut bounded =
-            Replayed::grid(advised.interval, &thresholds, &timeouts_max, replay, draws);
-        bounded.push(Replayed::with_learnt_limit(advised.interval, &thresholds, replay, draws));
+        timeouts_max.push(Settings::LEARNT);
+        let sweep = |&timeout_max| {
+            Replayed::of_thresholds(Settings { timeout_max, ..advised }, &thresholds, replay, draws)
+        };
         Self {
             holdout: Holdout::new(replay, &advice),
             advice,
             silences: silences::longest(replay, SILENCES_LISTED),
-            bounded,
+            bounded: timeouts_max.iter().map(sweep).collect(),
             advised_at: (
                 timeouts_max.partition_point(|other| *other < advised.timeout_max),
                 thresholds.partition_point(|other| *other < advised.threshold),

@@ -115,8 +115,7 @@ fn the_threshold_is_raised_for_a_budget_but_not_by_default() {
     assert_eq!((default.settings.threshold, default.trial.mistakes), (5.0, 1));
     let Advice { advised, basis, .. } = answer(&replay, 1e-5).advice;
     assert_eq!((basis, advised.trial.mistakes), (Basis::Raised, 0));
-    let lower =
-        settings::Settings { threshold: advised.settings.threshold - 0.1, ..advised.settings };
+    let lower = Settings { threshold: advised.settings.threshold - 0.1, ..advised.settings };
     assert_eq!(Replayed::new(lower, &replay, &draws).trial.mistakes, 1);
 }
 

@@ -101,63 +101,22 @@ pub struct Replayed {
 impl Replayed {
     /// Replays the recording to a detector with exactly these settings.
     pub fn new(settings: Settings, replay: &Replay, draws: &Draws) -> Self {
-        let mut detector = settings.detector();
-        let tallies = sweep::at_levels(&mut *detector, replay, &[settings.threshold]);
-        Self::of_tally(settings, &tallies[0], replay, draws)
+        Self::of_thresholds(settings, &[settings.threshold], replay, draws)[0]
     }
 
-    /// For each longest timeout, the result of each threshold. The bounds do not change
-    /// what the detector learns, so one replay serves all.
-    pub(super) fn grid(
-        interval: Duration,
-        thresholds: &[f64],
-        timeouts_max: &[Duration],
-        replay: &Replay,
-        draws: &Draws,
-    ) -> Vec<Vec<Self>> {
-        let limits_ns: Vec<f64> = timeouts_max.iter().map(|max| max.as_nanos() as f64).collect();
-        let (mut detector, width) = (ours::unbounded(interval), thresholds.len());
-        let min_ns = Settings::new(interval, ours::THRESHOLD).timeout_min().as_nanos() as f64;
-        let count = width * limits_ns.len();
-        let tallies =
-            sweep::with_deadlines(&mut *detector, replay, count, |detector, now_ns, deadlines| {
-                for (column, threshold) in thresholds.iter().enumerate() {
-                    let deadline = detector.deadline(*threshold).max(now_ns + min_ns);
-                    for (row, limit_ns) in limits_ns.iter().enumerate() {
-                        deadlines[row * width + column] = deadline.min(now_ns + limit_ns);
-                    }
-                }
-            });
-        let mut rows = Vec::new();
-        for (&timeout_max, tallies) in timeouts_max.iter().zip(tallies.chunks(width)) {
-            let result = |(&threshold, tally)| {
-                Self::of_tally(Settings { interval, threshold, timeout_max }, tally, replay, draws)
-            };
-            rows.push(thresholds.iter().zip(tallies).map(result).collect());
-        }
-        rows
-    }
-
-    /// The result of each threshold with the learnt limit.
-    pub(super) fn with_learnt_limit(
-        interval: Duration,
+    /// The same with each of these thresholds instead.
+    pub(super) fn of_thresholds(
+        settings: Settings,
         thresholds: &[f64],
         replay: &Replay,
         draws: &Draws,
     ) -> Vec<Self> {
-        let tallies = sweep::at_levels(&mut *ours::recommended(interval), replay, thresholds);
-        let result = |(&threshold, tally)| {
-            let settings = Settings { interval, threshold, timeout_max: Settings::LEARNT };
-            Self::of_tally(settings, tally, replay, draws)
+        let tallies = sweep::at_levels(&mut *settings.detector(), replay, thresholds);
+        let result = |(&threshold, tally): (&f64, &Tally)| Self {
+            settings: Settings { threshold, ..settings },
+            trial: Trial::new(threshold, &tally.qos(replay, Segment::All, draws), replay),
+            expected: confidence::expected_count(tally.mistakes_per_block()),
         };
         thresholds.iter().zip(&tallies).map(result).collect()
-    }
-
-    fn of_tally(settings: Settings, tally: &Tally, replay: &Replay, draws: &Draws) -> Self {
-        Self {
-            settings,
-            trial: Trial::new(settings.threshold, &tally.qos(replay, Segment::All, draws), replay),
-            expected: confidence::expected_count(tally.mistakes_per_block()),
-        }
     }
 }

@@ -1,6 +1,6 @@
 //! The advice for a recording in words: the settings, what they did, and how far to trust that.
 
-use super::phrases::{DETECTION, PER_HOUR, counted, detection, per_hour, time};
+use super::phrases::{counted, mistakes, time};
 use super::settings;
 use super::text::Block;
 use crate::accuracy::answer::{Advice, Basis, Replayed};
@@ -92,8 +92,8 @@ fn ways_out(replay: &Replay, advice: &Advice) -> [Block; 3] {
         [
             settings.threshold.to_string(),
             settings::longest_timeout(settings, settings::as_option),
-            detection(trial),
-            per_hour(replay, trial.mistakes),
+            seconds(trial.detection),
+            mistakes(trial.mistakes, replay.per_hour(trial.mistakes)),
         ]
     };
     let rows = [&advice.advised].into_iter().chain(&advice.ways_out).map(row);
@@ -102,7 +102,10 @@ fn ways_out(replay: &Replay, advice: &Advice) -> [Block; 3] {
                    optimistic. To copy them, set the sliders of `report.html`.";
     [
         Block::Paragraph(choice.into()),
-        Block::table(["threshold", "longest timeout", DETECTION, PER_HOUR], rows),
+        Block::table(
+            ["threshold", "longest timeout", "crash detected after", "false suspicions"],
+            rows,
+        ),
         Block::Paragraph(caution.into()),
     ]
 }

@@ -17,23 +17,16 @@ pub(super) struct Shared {
     pub(super) detection: f64,
 }
 
-/// The sweep of one detector over all long traces of `nature`, in order of the knob.
+/// The sweep of one detector over all long traces of `nature`, in order of the knob. It has
+/// the settings of the tables too.
 pub(super) fn shared(study: &Study, outcome: &Outcome, nature: Nature) -> Vec<Shared> {
-    shared_at(study, outcome, nature, |origin| origin == Origin::Grid)
-}
-
-/// The same for the settings that have a wanted origin.
-pub(super) fn shared_at(
-    study: &Study,
-    outcome: &Outcome,
-    nature: Nature,
-    is_wanted: fn(Origin) -> bool,
-) -> Vec<Shared> {
     let traces: Vec<usize> = study.long(nature).collect();
     let mut grid: Vec<&Point> = outcome
         .points
         .iter()
-        .filter(|p| is_wanted(p.origin) && traces.contains(&p.trace))
+        .filter(|p| {
+            matches!(p.origin, Origin::Grid | Origin::OneForAll(_)) && traces.contains(&p.trace)
+        })
         .collect();
     grid.sort_by(|a, b| a.knob.total_cmp(&b.knob));
     grid.chunk_by(|a, b| a.knob == b.knob).filter_map(one_setting).collect()

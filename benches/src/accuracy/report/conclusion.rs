@@ -98,7 +98,7 @@ fn for_fixed(replay: &Replay, advice: &Advice, timeout: Duration) -> String {
     let silence = advice.silence.max(advice.early_silence);
     let place = if silence > advice.silence { " in the warm-up" } else { "" };
     let reason = if FIXED_MARGIN * silence >= advice.advised.settings.timeout_min() {
-        format!("it is {FIXED_MARGIN} times as long, because the next silence may be longer")
+        format!("it is about {FIXED_MARGIN} times as long, because the next one may be longer")
     } else {
         "it also tolerates a lost heartbeat".into()
     };
@@ -197,7 +197,9 @@ mod tests {
         let said = said(&replay);
         assert!(said.contains("as accurate after the warm-up"));
         assert!(
-            said.contains("16.0 s longer than the silence of 8.00 s in the warm-up: it is 3 times"),
+            said.contains(
+                "16.0 s longer than the silence of 8.00 s in the warm-up: it is about 3 times"
+            ),
             "{said}"
         );
     }

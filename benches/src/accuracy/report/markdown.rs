@@ -39,7 +39,6 @@ pub fn advised(replay: &Replay, advice: &Advice) -> String {
 /// The rest of that section.
 pub fn details(replay: &Replay, answer: &Answer) -> String {
     let mut blocks = holdout::section(&answer.holdout);
-    blocks.extend(recording::other_settings(replay, answer));
     blocks.extend(recording::silences(replay, &answer.silences));
     blocks.extend(recording::outline(replay));
     let mut text = markdown(&blocks, 3);

@@ -113,7 +113,7 @@ mod tests {
         let replay = replay(300, 1_000, |_| Some(0));
         assert_eq!(row(&replay, "fixed timeout")[3], "none *");
         assert!(format!("{:?}", table(&replay, &advice(&replay))).contains("* Under 45.0 an hour"));
-        assert_eq!(row(&replay, "φ 5, learnt limit †")[3], "none");
+        assert_eq!(row(&replay, "φ 5, bounded †")[3], "none");
         assert_eq!(row(&replay, "fixed timeout (advised)")[3], "none");
         assert_ne!(row(&replay, "φ 2")[1], row(&replay, "φ 3 †")[1]);
     }
@@ -146,7 +146,7 @@ mod tests {
     #[test]
     fn an_outage_in_the_warm_up_is_shown() {
         let replay = replay(3_600, 1_000, |seq| (!(100..220).contains(&seq)).then_some(0));
-        for name in ["fixed timeout", "φ 5, bounded † (advised)"] {
+        for name in ["fixed timeout", "φ 5, learnt limit † (advised)"] {
             assert_eq!(row(&replay, name)[3], "none, but 1 in the warm-up");
         }
     }

@@ -18,10 +18,10 @@ pub(super) fn lead(study: &Study) -> Option<Block> {
     let [phi, fixed] = ["ours", "fixed"].map(|name| timeout(study.outcome(name)?, LEAD_BUDGET));
     let (phi, fixed) = phi.zip(fixed).filter(|_| study.supports(Nature::Recorded, LEAD_BUDGET))?;
     Some(Block::Lead(format!(
-        "With one setting for all {} recordings, and a false suspicion after at most {} heartbeats \
-         on each, φ waits {} heartbeat intervals on average, and a fixed timeout waits {}.",
-        study.long(Nature::Recorded).count(),
+        "To keep false suspicions to {} heartbeats on each of {} recordings with one setting, φ \
+         waits {} heartbeat intervals on average, and a fixed timeout waits {}.",
         one_in(LEAD_BUDGET),
+        study.long(Nature::Recorded).count(),
         short(phi),
         short(fixed)
     )))

@@ -2,14 +2,8 @@
 
 use std::time::Duration;
 
-use crate::accuracy::answer::Trial;
 use crate::accuracy::answer::measurement::{Kind, Row};
-use crate::accuracy::replay::Replay;
 use crate::number::{grouped, seconds, short};
-
-/// The names of the columns that [`detection`] and [`per_hour`] fill.
-pub(super) const DETECTION: &str = "detection time, mean / p99";
-pub(super) const PER_HOUR: &str = "false suspicions per hour (count)";
 
 /// The name of a row of the first table.
 pub(super) fn row_name(row: &Row) -> String {
@@ -45,13 +39,4 @@ pub(super) fn counted(count: u64, thing: &str) -> String {
 
 pub(super) fn time(length: Duration) -> String {
     seconds(length.as_secs_f64())
-}
-
-pub(super) fn detection(trial: &Trial) -> String {
-    format!("{} / {}", seconds(trial.detection), seconds(trial.detection_p99))
-}
-
-/// A rate of false suspicions, and in brackets their number.
-pub(super) fn per_hour(replay: &Replay, mistakes: u64) -> String {
-    format!("{} ({})", hourly(replay.per_hour(mistakes)), grouped(mistakes as usize))
 }

@@ -1,17 +1,9 @@
-//! What follows the advice for a recording: what was recorded, what other settings cost, and the
-//! longest silences.
+//! What follows the advice for a recording: what was recorded, and the longest silences.
 
-use super::phrases::{DETECTION, PER_HOUR, detection, per_hour, time};
-use super::settings::longest_timeout;
 use super::text::Block;
-use crate::accuracy::answer::measurement::Kind;
 use crate::accuracy::answer::silences::{Place, Silence};
-use crate::accuracy::answer::{Answer, Trial};
 use crate::accuracy::replay::Replay;
 use crate::number::{grouped, losses, seconds};
-
-/// The thresholds of the table.
-const THRESHOLDS: [f64; 7] = [1.0, 2.0, 3.0, 4.0, 5.0, 6.0, 8.0];
 
 /// What was recorded, and how to read the figures.
 pub(super) fn outline(replay: &Replay) -> Vec<Block> {
@@ -40,30 +32,6 @@ pub(super) fn outline(replay: &Replay) -> Vec<Block> {
     vec![
         Block::Heading("About these figures".into()),
         Block::List(vec![recorded, terms.into(), caution.into(), cluster.into()]),
-    ]
-}
-
-/// The advised settings with another threshold, and with another longest timeout.
-pub(super) fn other_settings(replay: &Replay, answer: &Answer) -> Vec<Block> {
-    let cells = |setting: String, trial: &Trial| {
-        [setting, seconds(trial.timeout), detection(trial), per_hour(replay, trial.mistakes)]
-    };
-    let (row, column) = answer.advised_at;
-    let thresholds = answer.bounded[row]
-        .iter()
-        .filter(|one| THRESHOLDS.contains(&one.settings.threshold))
-        .map(|one| cells(one.settings.threshold.to_string(), &one.trial));
-    let threshold = answer.advice.advised.settings.threshold;
-    let unbounded =
-        answer.advice.rows.iter().find(|it| it.kind == Kind::Phi && it.trial.setting == threshold);
-    let limits = answer.bounded[..=row]
-        .iter()
-        .map(|sweep| cells(longest_timeout(&sweep[column].settings, time), &sweep[column].trial))
-        .chain(unbounded.map(|row| cells("no bounds".into(), &row.trial)));
-    vec![
-        Block::Heading("With one setting changed".into()),
-        Block::table(["threshold", "mean timeout", DETECTION, PER_HOUR], thresholds),
-        Block::table(["longest timeout", "mean timeout", DETECTION, PER_HOUR], limits),
     ]
 }
 

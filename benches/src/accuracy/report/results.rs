@@ -52,7 +52,15 @@ pub(super) fn chart(entries: &[Entry], shown: &[&str], start: f64) -> Value {
     let rank = |entry: &Entry| (entry.is_advised, entry.in_table);
     sorted.sort_by(|(a, one), (b, other)| a.total_cmp(b).then(rank(one).cmp(&rank(other))));
     let mut ids = Vec::from_iter(entries.iter().map(|entry| entry.detector));
-    ids.sort_by_key(|&(name, label)| (!name.starts_with("ours"), name != "fixed", label, name));
+    ids.sort_by_key(|&(name, label)| {
+        (
+            !["ours", "peer-set"].contains(&name),
+            name != "fixed",
+            !name.starts_with("ours"),
+            label,
+            name,
+        )
+    });
     ids.dedup();
     let points = |id| sorted.iter().filter(move |(_, entry)| entry.detector == id);
     let is_shown =

@@ -51,9 +51,7 @@ pub(super) fn with_views(
 fn all_recordings(study: &Study, answers: &[(usize, Answer)], context: &Context) -> Value {
     let mut entries = Vec::new();
     for outcome @ Outcome { spec, .. } in &study.outcomes {
-        // The settings of the tables are points of the chart too.
-        let is_wanted = |origin| matches!(origin, Origin::Grid | Origin::OneForAll(_));
-        for it in aggregate::shared_at(study, outcome, Nature::Recorded, is_wanted) {
+        for it in aggregate::shared(study, outcome, Nature::Recorded) {
             let [timeout, detection] =
                 [it.timeout, it.detection].map(|it| short(it) + " intervals");
             let rate = 1e3 * it.worst_rate;
