@@ -54,23 +54,15 @@ impl Broken {
         links_across(nodes.len()).for_each(|(a, b)| self.cut(nodes, a, b, cut));
     }
 
-    /// While there is a partition, a sentence that says which side has the majority.
-    pub(crate) fn partition(&self, nodes: &Nodes) -> Option<String> {
-        let (side, voters) = (first_side(nodes.len()), nodes.plan().voters());
-        let works =
-            |index: &usize| nodes.state(*index) == fleet::State::Running && !self.is_silent(*index);
-        // The other side never has enough voters.
-        let has_majority = 2 * (0..side.min(voters)).filter(works).count() > voters;
+    /// While there is a partition, a sentence that says where it is.
+    pub(crate) fn partition(&self, count: usize) -> Option<String> {
+        let side = first_side(count);
         let who = if side == 1 { "n1 is".to_owned() } else { format!("n1 to n{side} are") };
-        let majority = match has_majority {
-            true => "have the majority of the voters",
-            false => "neither side has a majority of running voters",
-        };
-        self.is_split(nodes.len()).then(|| format!("{who} cut off from the rest, and {majority}"))
+        self.is_split(count).then(|| format!("{who} cut off from the rest"))
     }
 
     /// Whether all links between the two sides are cut.
-    pub(crate) fn is_split(&self, count: usize) -> bool {
+    fn is_split(&self, count: usize) -> bool {
         links_across(count).all(|pair| self.links.contains(&pair))
     }
 

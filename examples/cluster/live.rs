@@ -182,7 +182,7 @@ impl Live<'_> {
             KeyCode::Char('c') => self.toggle_link(chosen, (chosen + 1) % count),
             KeyCode::Char('s') => {
                 self.shown.broken.toggle_sides(self.nodes);
-                let partition = self.shown.broken.partition(self.nodes);
+                let partition = self.shown.broken.partition(count);
                 partition.unwrap_or_else(|| "the two sides are connected again".into())
             }
             KeyCode::Char('l') => self.next_loss(),

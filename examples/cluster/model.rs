@@ -253,8 +253,15 @@ impl Model {
                 quorum.view = Some(view.clone());
             }
             Report::Standing { standing, .. } => quorum.standing = Some(*standing),
-            Report::Verdict { verdict, .. } => {
-                _ = about.map(|node| quorum.verdicts.insert(node, *verdict));
+            Report::Verdict { verdict, incarnation, .. } => {
+                // A process begins with the verdicts of its stored view, which may concern
+                // incarnations that others have replaced.
+                if let Some(node) = about
+                    && (Some(*incarnation) >= self.incarnations[node]
+                        || quorum.verdicts.contains_key(&node))
+                {
+                    quorum.verdicts.insert(node, *verdict);
+                }
             }
             Report::Lease { name, token: Some(token), state: LeaseState::Granted, .. } => {
                 quorum.held.insert(name.clone(), *token);

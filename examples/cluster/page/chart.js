@@ -15,7 +15,7 @@ const section = el('section', { id: 'detector', 'aria-labelledby': 'detector-hea
   figure('level', el('b', {}, 'Suspicion level'), ' rises until the node is heard'),
   figure('timeout', el('span', {}, key('timeout', 'Timeout'), ': the silence that would be suspected. Past outages, loss and jitter raise it'), key('silence', 'actual silence')),
   figure('closeup', el('b', {}), el('span', {})))
-document.getElementById('main').prepend(section)
+document.getElementById('members').after(section)
 const find = selector => section.querySelector(selector)
 
 /** The configured threshold, and whether the voters have declared the target dead. */

@@ -1,8 +1,9 @@
 // Buttons that inject faults. `page.js` loads this file if the overview has `controls`.
 import * as chart from './chart.js'
-import { el } from './page.js'
+import { el, fill } from './page.js'
 
 document.head.append(el('link', { rel: 'stylesheet', href: 'controls.css' }))
+document.getElementById('members').after(el('section', { id: 'fencing' }, el('div')))
 
 /** A button for a command. A disabled button stays in place and keeps the focus. */
 const button = (order, text, label, { off, pressed, title } = {}) => el('button', {
@@ -28,17 +29,21 @@ function silence(node, text, label, { processes, silent }) {
     { off: processes[node] === 'down' && !pressed, pressed, title: 'It drops every packet and sends no ICMP error, like a host without power.' })
 }
 
+/** Whether the view grants the lease to the present process of a node, and not to an earlier one. */
+const isGranted = (node, { controls: { lease, incarnations }, view }) =>
+  view?.leases.some(({ name, owner, incarnation }) => name === lease && owner === node && incarnation === incarnations[node])
+
 /** What can be done to a member. */
-export function member({ node }, { controls, view }) {
-  const [process, lease] = [controls.processes[node], controls.lease]
-  const holds = view?.leases.some(({ name, owner, ended }) => name === lease && owner === node && !ended) ?? false
+export function member({ node }, overview) {
+  const { controls } = overview
+  const process = controls.processes[node]
   const [down, paused, wrong] = [process === 'down', process === 'paused', controls.wrong_clocks.includes(node)]
   return [
     button({ do: 'kill', node }, 'kill', `kill ${node}`, { off: down }), ' ',
     silence(node, 'silence', `silence ${node}`, controls), ' ',
     button({ do: 'restart', node }, 'restart', `restart ${node}`), ' ',
     button({ do: paused ? 'resume' : 'pause', node }, 'pause', `pause ${node}`, { off: down, pressed: paused }), ' ',
-    button({ do: 'release', node }, 'release', `make ${node} release the lease`, { off: !holds || process !== 'running' }), ' ',
+    button({ do: 'release', node }, 'release', `make ${node} release the lease`, { off: !isGranted(node, overview) || process !== 'running' }), ' ',
     button({ do: 'clock', node, wrong: !wrong }, 'wrong clock', `set the clock of ${node} wrong`, { off: down, pressed: wrong }),
   ]
 }
@@ -63,8 +68,8 @@ function fencing(names, overview) {
   const grant = last && view.is_current && !last.ended ? last : null
   const holder = grant ? [el('b', {}, grant.owner), ` holds the lease, with token ${grant.token}.`]
     : last ? `The last known holder is ${last.owner}, with token ${last.token}. ${last.ended ? 'That process has ended, and the lease is not free yet' : 'Its lease may have expired'}.`
-      : 'No node holds the lease.'
-  const waiting = names.filter(name => processes[name] === 'running' && (name !== last?.owner || last.ended))
+      : view?.is_current ? 'No node holds the lease.' : 'No holder is known.'
+  const waiting = names.filter(name => processes[name] === 'running' && !isGranted(name, overview))
   const paused = names.find(name => processes[name] === 'paused' && writes.some(({ node }) => node === name))
   const action = paused
     ? button({ do: 'resume', node: paused }, `resume ${paused}`)
@@ -72,16 +77,16 @@ function fencing(names, overview) {
   const write = ({ node, token, count, rejection }) => el('li', {},
     el('span', { class: `tag ${rejection ? 'bad' : 'ok'}` }, rejection ? '✕ rejected' : '✓ accepted'),
     ` ${count} ${count === 1 ? 'write' : 'writes'} from `, el('b', {}, node), ` with token ${token}`, rejection && `, as ${rejection}`)
-  return el('div', { id: 'fencing' },
-    el('div', {}, el('h2', {}, 'The leader'),
+  return [
+    el('div', {}, el('h2', {}, 'The leader'), action,
       el('p', { id: 'holder' }, holder),
-      el('p', { id: 'waiting', class: 'note' }, `Waiting for it: ${waiting.join(', ') || 'none'}`),
-      action),
-    el('div', {}, el('h2', {}, 'Its storage, behind a fencing gate'), el('ol', { id: 'writes' }, writes.slice(-4).reverse().map(write))))
+      el('p', { id: 'waiting', class: 'note' }, `Waiting for it: ${waiting.join(', ') || 'none'}`)),
+    el('div', {}, el('h2', {}, 'Its storage, behind a fencing gate'), el('ol', { id: 'writes' }, writes.slice(-4).reverse().map(write))),
+  ]
 }
 
-/** What concerns all. */
-export function bar(overview) {
+/** Draws the parts that concern all nodes. */
+export function draw(overview) {
   const { controls, node, members } = overview
   const names = Object.keys(controls.processes).sort((a, b) => a.localeCompare(b, 'en', { numeric: true }))
   const target = controls.chart[1]
@@ -90,14 +95,13 @@ export function bar(overview) {
   const see = document.getElementById('see')
   if (see && see.value !== node) see.value = node
   const isRunning = name => controls.processes[name] === 'running'
-  return [
+  fill('controls',
     slider('jitter', 'jitter', controls.jitter_ms, 300, 25, 'ms'),
     slider('loss', 'packet loss', Math.round(controls.loss * 100), 60, 5, '%'),
     silence(target, `silence ${target}`, null, controls),
     button({ do: 'split' }, 'partition', null, { pressed: controls.partition != null, title: 'Cut one half of the nodes off from the other, or connect both again.' }),
     button({ do: 'heal' }, 'repair', null, { title: 'End all loss, jitter, silence and cuts, correct all clocks, and resume paused nodes.' }),
     el('label', {}, 'view from ', el('select', { id: 'see' }, names.map(name => el('option', { selected: name === node, disabled: !isRunning(name) }, name)))),
-    el('output', {}, controls.message, controls.partition && ` ${controls.partition}.`, !isRunning(node) && ` No node is running, so this is the last view from ${node}.`),
-    fencing(names, overview),
-  ]
+    el('output', {}, controls.message, controls.partition && ` ${controls.partition}.`, !isRunning(node) && ` No node is running, so this is the last view from ${node}.`))
+  fill('fencing', fencing(names, overview))
 }

@@ -18,6 +18,7 @@ const HOSTILE: &str = "<b>db</b>\u{202e}<img src=x onerror=alert(1)>";
 
 const HEADLINE: &str = "document.getElementById('headline').textContent";
 const READING: &str = "document.getElementById('reading')?.textContent";
+const OUTPUT: &str = "document.querySelector('#controls output').textContent";
 const FOCUS: &str = "document.activeElement.getAttribute('aria-label')";
 
 /// Shows a cluster until this test ends, and returns the address of the page.
@@ -46,7 +47,7 @@ fn set(browser: &Browser, id: &str, value: &str) {
 }
 
 fn push(browser: &Browser, text: &str) {
-    let buttons = "[...document.querySelectorAll('#controls button')]";
+    let buttons = "[...document.querySelectorAll('#controls button, #fencing button')]";
     let button = format!("{buttons}.find(button => button.textContent === '{text}')");
     browser.wait_until(&button);
     _ = browser.run(&format!("{button}.click()"));
@@ -174,12 +175,10 @@ fn the_view_stays_with_a_witness_and_the_buttons_work_without_a_running_node() {
     browser.wait_until(
         "document.querySelector('#controls [aria-pressed=true]')?.textContent === 'partition'",
     );
-    assert!(text(&browser, "#controls output").contains("have the majority"));
+    browser.wait_until(&format!("{OUTPUT}.includes('in quorum: n1, n2.')"));
 
     click(&browser, "kill n1");
-    browser.wait_until(
-        "document.querySelector('#controls output').textContent.includes('neither side has')",
-    );
+    browser.wait_until(&format!("{OUTPUT}.includes('in quorum: none.')"));
     browser.wait_until("document.getElementById('holder').textContent.includes('last known')");
     click(&browser, "kill n2");
     let pause = "document.querySelector('[aria-label=\"pause n3\"]')";
@@ -338,4 +337,77 @@ fn a_restarted_holder_is_shown_as_ended() {
     browser.wait_until("document.getElementById('holder').textContent.includes('has ended')");
     assert!(text(&browser, "#leases").contains(&format!("{holder} (ended)")));
     assert_eq!(browser.complaints(), [""; 0]);
+}
+
+#[test]
+fn a_partition_is_shown_as_the_nodes_report_it() {
+    let Some(browser) = Browser::start() else { return };
+    browser.open(&show(5));
+    let is_healthy = format!("{HEADLINE}.startsWith('All 5 members are healthy')");
+    browser.wait_until(&is_healthy);
+    // This leaves the death of an incarnation of n1 in the view that n5 stores.
+    set(&browser, "see", "n5");
+    click(&browser, "kill n1");
+    browser.wait_until(&format!("{HEADLINE}.includes('n1 died')"));
+    click(&browser, "restart n1");
+    browser.wait_until(&is_healthy);
+
+    push(&browser, "partition");
+    browser.wait_until(&format!("{OUTPUT}.includes('in quorum: n1, n2, n3.')"));
+    click(&browser, "restart n5");
+    browser.wait_until(&format!("{OUTPUT}.includes('n5 is restarted')"));
+    set(&browser, "see", "n5");
+    browser.wait_until(&format!(
+        "document.getElementById('seen').textContent.includes('n5') && \
+         {HEADLINE}.includes('bring back')"
+    ));
+    let states = "[...document.querySelectorAll('#members .tag')].map(tag => tag.textContent)";
+    let states = browser.run(&format!("return {states}.slice(0, 3)"));
+    assert!(
+        !states.to_string().contains("dead") && !states.to_string().contains("left"),
+        "{states}"
+    );
+
+    for other in ["n2", "n3"] {
+        let order = format!(r#"{{"do":"link","node":"n1","other":"{other}","cut":true}}"#);
+        _ = browser.run(&format!("document.querySelector(`[data-order='{order}']`).click()"));
+    }
+    browser.wait_until(&format!("{OUTPUT}.includes('in quorum: none.')"));
+    assert_eq!(browser.complaints(), [""; 0]);
+}
+
+#[test]
+fn no_button_moves_and_no_holder_remains_while_all_nodes_are_killed() {
+    let Some(browser) = Browser::start() else { return };
+    for width in [1280, 400] {
+        browser.resize(width, 720);
+        browser.open(&show(5));
+        browser.wait_until(&format!(
+            "{HEADLINE}.startsWith('All 5 members are healthy') && \
+             document.querySelector('#holder b') && \
+             getComputedStyle(document.getElementById('seen')).gridRowStart === '1'"
+        ));
+        let lowest = browser.run(
+            "const places = selector => [...document.querySelectorAll(selector)]
+               .map(button => button.getBoundingClientRect())
+             const layout = () => places('button')
+               .map(({ x, y }) => [Math.round(x), Math.round(y)]).join(' ')
+             window.layouts = new Set([layout()])
+             new MutationObserver(() => layouts.add(layout()))
+               .observe(document.body, { subtree: true, childList: true, characterData: true })
+             return places('#members button').at(-1).bottom",
+        );
+        assert!(width == 400 || lowest.as_f64().unwrap() < 720.0, "{lowest}");
+        for (node, then) in [("n5", "n5 died"), ("n4", "n4 and n5 died"), ("n3", "bring back")] {
+            click(&browser, &format!("kill {node}"));
+            browser.wait_until(&format!("{HEADLINE}.includes('{then}')"));
+        }
+        click(&browser, "kill n2");
+        click(&browser, "kill n1");
+        browser.wait_until(&format!("{OUTPUT}.includes('No node is running')"));
+        assert_eq!(text(&browser, "#leases div"), "No lease is known.");
+        assert_eq!(text(&browser, "#holder"), "No holder is known.");
+        let layouts = browser.run("return [...layouts]");
+        assert_eq!(layouts.as_array().unwrap().len(), 1, "at {width} px: {layouts:#}");
+    }
 }

@@ -5,12 +5,12 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::time::Duration;
 
 use fleet::State;
-use gossip::NodeId;
 use gossip::error::StopReason;
 use gossip::lease::Epoch;
 use gossip::member::HeldOpinion;
 use gossip::report::{Opinion, QuorumStatus, Report, Suspicion};
-use gossip_page::{Collector, Overview};
+use gossip::{Incarnation, NodeId};
+use gossip_page::{Collector, LeaseRow, Overview};
 use serde::Serialize;
 
 use super::chart::Chart;
@@ -42,6 +42,8 @@ pub(crate) struct Watched {
 #[derive(Debug)]
 struct Told {
     name: NodeId,
+    /// The incarnation of its process. `None` while there is none.
+    incarnation: Option<Incarnation>,
     story: Collector,
     standing: Option<QuorumStatus>,
     has_been_in_quorum: bool,
@@ -55,9 +57,11 @@ struct Told {
 struct Controls {
     /// Whether each process runs.
     processes: BTreeMap<String, &'static str>,
+    /// The incarnation of each process.
+    incarnations: BTreeMap<NodeId, Incarnation>,
     /// The links that are cut.
     cut: Vec<[String; 2]>,
-    /// Which side has the majority, while there is a partition.
+    /// The two sides, and the voters that report a quorum, while there is a partition.
     partition: Option<String>,
     loss: f64,
     jitter_ms: u32,
@@ -86,7 +90,8 @@ impl Watched {
             .collect::<Result<Vec<_>, _>>()?;
         let told = |name: &NodeId| Told {
             name: name.clone(),
-            story: Collector::new("cluster", name.clone()).with_cast(names.iter().cloned()),
+            incarnation: None,
+            story: new_story(name, names.iter()),
             standing: None,
             has_been_in_quorum: false,
             suspicions: Vec::new(),
@@ -115,8 +120,14 @@ impl Watched {
     /// Applies a node's report. Returns whether it is the reply to a query.
     pub(crate) fn hear(&mut self, at: Duration, by: usize, report: &Report) -> bool {
         self.storage.hear(report);
+        if matches!(report, Report::Started { .. }) && self.nodes[by].incarnation.is_none() {
+            // A new process knows nothing of what the previous one has seen.
+            let names = self.nodes.iter().map(|told| &told.name);
+            self.nodes[by].story = new_story(&self.nodes[by].name, names);
+        }
         let told = &mut self.nodes[by];
         match report {
+            Report::Started { incarnation, .. } => told.incarnation = Some(*incarnation),
             Report::Standing { standing, .. } => {
                 told.standing = Some(*standing);
                 told.has_been_in_quorum |= *standing == QuorumStatus::InQuorum;
@@ -155,7 +166,7 @@ impl Watched {
     pub(crate) fn ended(&mut self, by: usize, at: Duration) {
         let told = &mut self.nodes[by];
         told.story.hear(at, &Report::stopped(&told.name, &StopReason::Shutdown));
-        told.standing = None;
+        (told.incarnation, told.standing) = (None, None);
         told.levels.clear();
     }
 
@@ -214,8 +225,13 @@ impl Watched {
         let all = 0..nodes.len();
         let controls = Controls {
             processes: all.clone().map(process).collect(),
+            incarnations: self
+                .nodes
+                .iter()
+                .filter_map(|told| Some((told.name.clone(), told.incarnation?)))
+                .collect(),
             cut: self.broken.links().map(|(a, b)| [Nodes::name(a), Nodes::name(b)]).collect(),
-            partition: self.broken.partition(nodes),
+            partition: self.partition(nodes),
             loss: self.broken.loss,
             jitter_ms: self.broken.jitter_ms,
             silent: all
@@ -234,11 +250,30 @@ impl Watched {
             message: self.message.clone(),
         };
         let mut picture = self.nodes[seen_by].story.picture(now);
-        if let Some(view) = &mut picture.view {
-            // A paused node cannot report that it has lost its quorum.
-            view.is_current &= nodes.state(seen_by) == State::Running;
+        if let Some(view) = &mut picture.view
+            && nodes.state(seen_by) != State::Running
+        {
+            // No node runs that could report the loss of its quorum, or the end of a holder.
+            view.is_current = false;
+            view.leases.retain(|LeaseRow { grant, .. }| {
+                controls.incarnations.get(&grant.owner) == Some(&grant.incarnation)
+            });
         }
         Ok(serde_json::to_string(&Shown { picture, controls })?)
+    }
+
+    fn partition(&self, nodes: &Nodes) -> Option<String> {
+        let sides = self.broken.partition(nodes.len())?;
+        let mut voters = nodes.in_state(State::Running);
+        voters.retain(|&index| {
+            index < nodes.plan().voters()
+                && self.nodes[index].standing == Some(QuorumStatus::InQuorum)
+        });
+        let names = Vec::from_iter(voters.into_iter().map(Nodes::name)).join(", ");
+        Some(format!(
+            "{sides}. Voters in quorum: {}",
+            if names.is_empty() { "none" } else { &names }
+        ))
     }
 
     /// A node knows only the published opinions of other observers. This replaces them with each
@@ -357,7 +392,7 @@ impl Watched {
             }
             Order::Split => {
                 self.broken.toggle_sides(nodes);
-                let is_over = self.broken.partition(nodes).is_none();
+                let is_over = self.broken.partition(nodes.len()).is_none();
                 if is_over { "The two sides are connected again." } else { "" }.to_owned()
             }
             Order::Lose { share } => {
@@ -398,4 +433,9 @@ impl Watched {
             }
         })
     }
+}
+
+/// An empty collector that lists all nodes in a fixed order.
+fn new_story<'a>(own: &NodeId, all: impl Iterator<Item = &'a NodeId>) -> Collector {
+    Collector::new("cluster", own.clone()).with_cast(all.cloned())
 }

@@ -364,6 +364,21 @@ mod tests {
     }
 
     #[test]
+    fn a_stored_verdict_on_an_earlier_incarnation_is_not_shown() {
+        let plan = Plan { count: 2, interval: Duration::ZERO, threshold: 5.0, opinions: false };
+        let (mut model, shown) = (Model::new(2), Shown::default());
+        model.incarnations[0] = serde_json::from_str("2").unwrap();
+        for (incarnation, expected) in [(1, ""), (2, "dead")] {
+            let line = json!({"t": 1.0, "event": "verdict", "node": "n1", "verdict": "dead",
+                "incarnation": incarnation, "epoch": 2});
+            model.hear(Heard { at: Duration::ZERO, by: 1, what: Printed::Line(line.to_string()) });
+            let states = vec![State::Running; 2];
+            let table = Table { plan: &plan, states, model: &model, shown: &shown };
+            assert_eq!(text(&table, "verdict", 0), expected);
+        }
+    }
+
+    #[test]
     fn more_nodes_scroll_with_the_selection() {
         for chosen in 0..25 {
             let lines = draw(25, chosen, (80, 24));

@@ -61,12 +61,11 @@ impl Collector {
     /// The rows of all members and of recently ended nodes, the latter with the time of their end.
     fn rows(&self, now: Duration) -> Vec<(MemberRow, Option<Duration>)> {
         let lane = |node: &NodeId| self.timeline.get(node);
-        let has_quorum = self.votes.as_ref().is_some_and(|votes| votes.may_fail.is_some());
         let present = self.members.iter().map(|member| {
             let row = MemberRow {
                 node: member.node.clone(),
                 incarnation: member.incarnation,
-                state: State::of(member, &self.own, has_quorum),
+                state: State::of(member, &self.own, self.hears_majority()),
                 accusers: member.accusers,
                 suspicion_level: self.levels.get(&member.node).copied(),
                 addr: Some(member.addr),
@@ -79,30 +78,11 @@ impl Collector {
             };
             (row, None)
         });
-        let recent = self.timeline.ended().filter(|(node, .., at)| {
-            now.saturating_sub(*at) < WINDOW || self.voters().contains(node)
+        let recent = self.timeline.ended().filter(|(node, at)| {
+            (now.saturating_sub(*at) < WINDOW || self.voters().contains(node))
+                && !self.is_member(node)
         });
-        let ended = recent.filter(|(node, ..)| !self.is_member(node)).map(
-            |(node, incarnation, verdict, at)| {
-                let row = MemberRow {
-                    node: node.clone(),
-                    incarnation,
-                    state: if verdict == Verdict::Left { State::Left } else { State::Dead },
-                    accusers: 0,
-                    suspicion_level: self.levels.get(node).copied(),
-                    addr: lane(node).and_then(|lane| lane.addr),
-                    ended: Some(seconds(at)),
-                    reason: lane(node)
-                        .filter(|_| verdict == Verdict::Dead)
-                        .and_then(|it| it.reason),
-                    metadata: BTreeMap::new(),
-                    data: self.data.get(node).copied(),
-                    spans: lane(node).map_or_else(Vec::new, |lane| lane.spans()),
-                    doubted: lane(node).map_or_else(Vec::new, |lane| lane.suspicion_times()),
-                };
-                (row, Some(at))
-            },
-        );
+        let ended = recent.map(|(node, _)| self.absent_row(node)).filter(|(_, end)| end.is_some());
         let mut rows: Vec<_> = present.chain(ended).collect();
         // A voter matters for as long as it is missing. In a large cluster, it may be among the
         // healthy members that are not listed.
@@ -112,7 +92,7 @@ impl Collector {
         };
         for voter in self.voters().iter().filter(|voter| !is_well(voter)) {
             if rows.iter().all(|(row, _)| row.node != *voter) {
-                rows.push((self.empty_row(voter), None));
+                rows.push(self.absent_row(voter));
             }
         }
         if self.pinned.is_empty() {
@@ -121,10 +101,9 @@ impl Collector {
             });
             return rows;
         }
-        // A pinned name that ended longer ago gets an empty row.
         let mut row_of = |node: &NodeId| {
             let at = rows.iter().position(|(row, _)| row.node == *node);
-            at.map_or_else(|| (self.empty_row(node), None), |at| rows.swap_remove(at))
+            at.map_or_else(|| self.absent_row(node), |at| rows.swap_remove(at))
         };
         let mut pinned: Vec<_> = self.pinned.iter().map(&mut row_of).collect();
         rows.sort_by(|(a, _), (b, _)| by_name(a.node.as_str(), b.node.as_str()));
@@ -136,30 +115,56 @@ impl Collector {
         self.members.iter().any(|member| member.node == *node)
     }
 
-    /// The row of a pinned name or a voter that is neither a member nor recently ended.
-    fn empty_row(&self, node: &NodeId) -> MemberRow {
-        let is_dead =
-            self.view.as_ref().is_some_and(|view| view.dead.iter().any(|dead| dead.node == *node));
-        let lane = self.timeline.get(node);
-        let state = match lane {
-            _ if is_dead => State::Dead,
-            None if self.voters().contains(node) => State::Undecided,
-            _ => State::Left,
-        };
-        MemberRow {
+    /// Whether enough voters are healthy to decide.
+    fn hears_majority(&self) -> bool {
+        self.votes.as_ref().is_some_and(|votes| votes.may_fail.is_some())
+    }
+
+    /// The row of a name that is not in the member list, with the time of its end if that is known.
+    fn absent_row(&self, node: &NodeId) -> (MemberRow, Option<Duration>) {
+        let mut row = MemberRow {
             node: node.clone(),
             incarnation: Incarnation::FIRST,
-            state,
+            state: State::Undecided,
             accusers: 0,
-            suspicion_level: self.levels.get(node).copied(),
-            addr: lane.and_then(|lane| lane.addr),
+            suspicion_level: None,
+            addr: None,
             ended: None,
             reason: None,
             metadata: BTreeMap::new(),
-            data: None,
-            spans: lane.map_or_else(Vec::new, |lane| lane.spans()),
+            data: self.data.get(node).copied(),
+            spans: Vec::new(),
             doubted: Vec::new(),
+        };
+        let lane = self.timeline.get(node);
+        // A view keeps the end of an incarnation while a later one runs. A node that has started
+        // without contact to the others cannot tell whether there is a later one.
+        if !self.hears_majority() && lane.is_none_or(|lane| lane.addr.is_none()) {
+            return (row, None);
         }
+        row.suspicion_level = self.levels.get(node).copied();
+        if let Some(lane) = lane {
+            (row.incarnation, row.addr) = (lane.incarnation, lane.addr);
+            (row.spans, row.doubted) = (lane.spans(), lane.suspicion_times());
+            if let Some((at, verdict)) = lane.end() {
+                row.state = if verdict == Verdict::Left { State::Left } else { State::Dead };
+                row.reason = lane.reason.filter(|_| verdict == Verdict::Dead);
+                row.ended = Some(seconds(at));
+                return (row, Some(at));
+            }
+        }
+        let ends = self
+            .view
+            .iter()
+            .flat_map(|view| [(State::Dead, &view.dead), (State::Left, &view.left)]);
+        for (state, instances) in ends {
+            if let Some(end) = instances.iter().find(|end| end.node == *node)
+                && end.incarnation >= row.incarnation
+            {
+                (row.state, row.incarnation) = (state, end.incarnation);
+            }
+        }
+        (row, None)
     }
 
     fn matrix(&self) -> Matrix {

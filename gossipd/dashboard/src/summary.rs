@@ -41,6 +41,11 @@ impl Summary {
         members: &[(&NodeId, State, usize, Option<Duration>)],
         others: usize,
     ) -> Self {
+        if collector.stopped {
+            let own = Phrase::default().name(&collector.own);
+            let text = own.say(" has stopped, so this page is out of date");
+            return Self { mood: Severity::Bad, sentences: vec![Sentence { text, at: None }] };
+        }
         let mut writer = Writer::default();
         own_problems(&mut writer, collector);
         store_problems(&mut writer, collector);
@@ -112,9 +117,6 @@ fn count_well(well: usize, all: bool) -> String {
 /// Adds the problems of the reporting node.
 fn own_problems(writer: &mut Writer, collector: &Collector) {
     let own = || Phrase::default().name(&collector.own);
-    if collector.stopped {
-        writer.push(Severity::Bad, own().say(" has stopped, so this page is out of date"));
-    }
     match collector.standing {
         Some(QuorumStatus::Isolated) => {
             writer.push(

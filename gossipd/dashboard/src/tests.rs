@@ -255,3 +255,61 @@ fn a_voter_that_has_started_with_other_settings_is_no_longer_awaited() {
     let headline = headline(&collector.picture(Duration::from_secs(13)));
     assert!(headline.contains("different settings") && !headline.contains("n2"), "{headline}");
 }
+
+/// What `n1` reports after a restart, if its stored view has the ends of earlier incarnations.
+fn restarted(may_fail: Option<usize>, more: &[&str]) -> Overview {
+    let view = r#"{"t":0.0,"event":"view","epoch":5,"genesis":"00000000000000aa","voters":["n1","n2","n3"],
+        "next":null,"lease":1.0,"suspended":[],"leases":[],"left":[{"node":"n4","incarnation":1,"epoch":4}],
+        "dead":[{"node":"n2","incarnation":1,"epoch":3}]}"#;
+    let votes = serde_json::json!({"t": 1.0, "event": "votes", "voters": [], "may_fail": may_fail,
+        "lost": false, "message": ""});
+    let (votes, members) = (votes.to_string(), members(1.0, &[("n1", "undecided", 0)]));
+    let cast = ["n1", "n2", "n3", "n4", "n5"].map(|name| NodeId::new(name).unwrap());
+    let lines = [&[view], more, &[&votes, &members]].concat();
+    collector(&lines).with_cast(cast).picture(Duration::from_secs(2))
+}
+
+fn states_of_others(overview: &Overview) -> Vec<State> {
+    overview.members[1..].iter().map(|row| row.state).collect()
+}
+
+#[test]
+fn a_node_that_restarts_while_it_is_cut_off_has_no_verdict_on_the_others() {
+    let stored = [
+        r#"{"t":0.0,"event":"verdict","node":"n2","incarnation":1,"verdict":"dead","epoch":3}"#,
+        r#"{"t":0.0,"event":"verdict","node":"n4","incarnation":1,"verdict":"left","epoch":4}"#,
+    ];
+    for events in [&stored[..], &[]] {
+        let overview = restarted(None, events);
+        assert_eq!(states_of_others(&overview), [State::Undecided; 4]);
+        assert!(!headline(&overview).contains("died") && overview.members[1].spans.is_empty());
+        // In contact with the voters, it would know of a later incarnation.
+        assert_eq!(
+            states_of_others(&restarted(Some(0), events)),
+            [State::Dead, State::Undecided, State::Left, State::Undecided]
+        );
+    }
+}
+
+#[test]
+fn the_end_of_an_incarnation_says_nothing_about_a_later_one() {
+    for (incarnation, state) in [(1, State::Dead), (2, State::Undecided)] {
+        let joined = format!(
+            r#"{{"t":0.5,"event":"joined","node":"n2","incarnation":{incarnation},"addr":"10.0.0.2:7001"}}"#
+        );
+        for may_fail in [None, Some(0)] {
+            assert_eq!(restarted(may_fail, &[&joined]).members[1].state, state);
+        }
+    }
+}
+
+#[test]
+fn a_stopped_node_calls_no_member_healthy() {
+    let collector = collector(&[
+        VIEW,
+        &members(1.0, &[("n1", "alive", 0), ("n2", "alive", 0)]),
+        r#"{"t":2.0,"event":"stopped","node":"n1","reason":"shutdown"}"#,
+    ]);
+    let overview = collector.picture(Duration::from_secs(3));
+    assert_eq!(headline(&overview), "n1 has stopped, so this page is out of date");
+}

@@ -30,8 +30,9 @@ pub struct Span {
 
 #[derive(Debug)]
 pub(crate) struct Lane {
-    incarnation: Incarnation,
-    /// The last address at which it was a member.
+    /// The latest incarnation that is known.
+    pub(crate) incarnation: Incarnation,
+    /// The last address at which it was a member. `None` if it is known only from the view.
     pub(crate) addr: Option<SocketAddr>,
     /// Why it was suspected, since it was last known to be alive.
     pub(crate) reason: Option<SuspicionReason>,
@@ -86,7 +87,7 @@ impl Lane {
     }
 
     /// The member's final verdict and its time, if it is dead or has left.
-    fn end(&self) -> Option<(Duration, Verdict)> {
+    pub(crate) fn end(&self) -> Option<(Duration, Verdict)> {
         self.last().filter(|(_, verdict)| matches!(verdict, Verdict::Dead | Verdict::Left))
     }
 
@@ -119,11 +120,8 @@ impl Timeline {
     }
 
     /// The nodes that are dead or have left, and since when.
-    pub(crate) fn ended(&self) -> impl Iterator<Item = (&NodeId, Incarnation, Verdict, Duration)> {
-        self.0.iter().filter_map(|(node, lane)| {
-            let (at, verdict) = lane.end()?;
-            Some((node, lane.incarnation, verdict, at))
-        })
+    pub(crate) fn ended(&self) -> impl Iterator<Item = (&NodeId, Duration)> {
+        self.0.iter().filter_map(|(node, lane)| Some((node, lane.end()?.0)))
     }
 
     /// Records an event.

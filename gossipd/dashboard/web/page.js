@@ -43,7 +43,7 @@ function patch(old, fresh) {
   after.forEach((child, at) => at < before.length ? patch(before[at], child) : old.append(child))
   before.slice(after.length).forEach(child => child.remove())
 }
-const fill = (id, ...children) => patch($(id).lastElementChild, el('div', {}, ...children))
+export const fill = (id, ...children) => patch($(id).lastElementChild, el('div', {}, ...children))
 
 // Text formatting.
 
@@ -152,7 +152,7 @@ function matrix({ matrix: { observers, targets, cells, only_doubts }, ...overvie
     // Levels below 1 fluctuate with every heartbeat, so they are shown as a dot.
     // An agent knows only the level at which another observer began to doubt.
     const isLowerBound = sign && !controls && observer !== overview.node
-    const level = isLowerBound ? `${sign}${Math.floor(Math.min(phi, 99))}+` : held && (sign || phi >= 1) ? `${sign}${phi < 10 ? phi.toFixed(1) : Math.round(Math.min(phi, 999))}` : held ? '·' : ''
+    const level = isLowerBound ? `${sign}${Math.floor(Math.min(phi, 99))}+` : held && (sign || phi >= 1) ? `${sign}${phi < 9.95 ? phi.toFixed(1) : Math.round(Math.min(phi, 999))}` : held ? '·' : ''
     const content = controls?.link(observer, target, level, text, overview) ?? el('span', { title: text }, level)
     return el('td', { class: sign ? opinion : phi >= 1 ? 'rising' : null }, content)
   }
@@ -179,12 +179,11 @@ function news({ news }) {
     : el('p', { class: 'note' }, 'No events in the last ten minutes.'))
 }
 
-function leasesAndVoters(overview) {
-  const { view, node } = overview
+function leasesAndVoters({ view, node }) {
   const table = rows => el('table', {}, el('tbody', {}, rows))
   fill('leases', view?.leases.length ? table(view.leases.map(({ name, owner, token, ended }) => el('tr', {}, el('th', { scope: 'row' }, name),
     el('td', {}, !view.is_current && 'last known: ', owner, ended ? ' (ended)' : owner === node && ' (here)'), el('td', { class: 'number' }, `token ${token}`))))
-    : el('p', { class: 'note' }, overview.own.standing === 'isolated' ? 'No lease is known.' : 'No lease is held.'))
+    : el('p', { class: 'note' }, view && !view.is_current ? 'No lease is known.' : 'No lease is held.'))
   const unhealthy = view?.voters.some(({ condition }) => condition !== 'well')
   fill('voters', view ? [
     el('p', {}, view.voters.map(({ node, condition }) => [tag(condition, condition === 'well' ? node : `${node} ${words(condition)}`), ' '])),
@@ -243,7 +242,7 @@ async function draw(overview) {
   leasesAndVoters(overview)
   clocks(overview)
   own(overview)
-  if (controls) fill('controls', controls.bar(overview))
+  controls?.draw(overview)
 }
 
 let stream = null

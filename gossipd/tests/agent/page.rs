@@ -63,3 +63,19 @@ async fn a_lease_is_only_last_known_once_the_quorum_is_lost() {
     drop(other);
     browser.wait_until(&format!("{leases}.includes('last known: web')"));
 }
+
+#[test]
+fn the_headings_of_the_members_take_one_line_beside_long_metadata() {
+    let Some(browser) = Browser::start() else { return };
+    let metadata = format!("note={}", "x".repeat(60));
+    let agent = Agent::start("a", None, &["--meta", &metadata, "--http", "127.0.0.1:0"]);
+    browser.resize(1280, 720);
+    browser.open(&format!("http://{}/", agent.http_addr()));
+    browser.wait_until("document.querySelector('#members td.says')");
+    let lines = browser.run(
+        "const text = document.createRange()
+         text.selectNodeContents(document.querySelector('#members thead th'))
+         return text.getClientRects().length",
+    );
+    assert_eq!(lines, 1);
+}
