@@ -166,8 +166,10 @@ function matrix({ matrix: { observers, targets, cells, only_doubts }, ...overvie
   const noSuspicions = el('p', { class: 'note' }, 'No member is suspected.')
   fill('matrix',
     // A large grid is focusable, so that keyboard users can scroll it.
-    observers.length > 1 || doubts.length ? el('div', { class: 'grid', tabindex: large && '0' }, table) : noSuspicions,
-    el('ul', { class: 'doubts' }, doubts.length ? doubts : el('li', {}, 'No member is suspected.')),
+    observers.length > 1 || doubts.length ? [
+      el('div', { class: 'grid', tabindex: large && '0' }, table),
+      el('ul', { class: 'doubts' }, doubts.length ? doubts : el('li', {}, noSuspicions)),
+    ] : noSuspicions,
     observers.length > 1 && el('p', { class: 'note legend' }, 'Each cell shows how strongly the node of that row suspects the node of that column, as the suspicion level φ. At most about one heartbeat in 100,000 is late enough to reach 5. Once a node is suspected, its level keeps rising with time, and is no longer a probability.'
       + (controls ? '' : ' A + marks the level at which another node began to suspect, which may have risen since.')
       + (only_doubts ? ' Only suspect and unsure opinions are shown.' : '')))

@@ -65,7 +65,7 @@ async fn a_lease_is_only_last_known_once_the_quorum_is_lost() {
 }
 
 #[test]
-fn the_headings_of_the_members_take_one_line_beside_long_metadata() {
+fn the_page_of_a_lone_agent_with_metadata_is_legible_at_both_widths() {
     let Some(browser) = Browser::start() else { return };
     let metadata = format!("note={}", "x".repeat(60));
     let agent = Agent::start("a", None, &["--meta", &metadata, "--http", "127.0.0.1:0"]);
@@ -77,5 +77,9 @@ fn the_headings_of_the_members_take_one_line_beside_long_metadata() {
          text.selectNodeContents(document.querySelector('#members thead th'))
          return text.getClientRects().length",
     );
-    assert_eq!(lines, 1);
+    assert_eq!(lines, 1, "the heading of the names is broken");
+
+    browser.resize(400, 720);
+    let matrix = browser.run("return document.querySelector('#matrix div').innerText");
+    assert_eq!(matrix, "No member is suspected.");
 }
