@@ -313,7 +313,7 @@ fn duration(text: &str) -> Result<Duration, String> {
 
 fn interval(text: &str) -> Result<Duration, String> {
     let interval = duration(text)?;
-    let range = Duration::from_millis(1)..=Duration::from_secs(3_600);
+    let range = Duration::from_millis(1)..=Duration::from_hours(1);
     if range.contains(&interval) {
         Ok(interval)
     } else {

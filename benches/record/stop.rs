@@ -52,7 +52,7 @@ mod tests {
         assert!(!stop.sleep_until(start + Duration::from_millis(5)));
         assert!(start.elapsed() >= Duration::from_millis(5));
         std::thread::scope(|scope| {
-            let sleeper = scope.spawn(|| stop.sleep_until(start + Duration::from_secs(3_600)));
+            let sleeper = scope.spawn(|| stop.sleep_until(start + Duration::from_hours(1)));
             stop.raise();
             assert!(sleeper.join().unwrap());
         });

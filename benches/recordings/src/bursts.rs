@@ -19,7 +19,7 @@ pub(crate) struct Bursts {
 /// Finds bursts in sorted times: most of the time passes in long gaps of about the same length,
 /// while a third of the gaps or more are far shorter.
 pub(crate) fn find(times_ns: &[i64]) -> Option<Bursts> {
-    let mut gaps_ns = Vec::from_iter(times_ns.windows(2).map(|pair| pair[1] - pair[0]));
+    let mut gaps_ns = Vec::from_iter(times_ns.array_windows().map(|[a, b]| b - a));
     let third = gaps_ns.len().checked_sub(BURSTS_MIN).map(|_| gaps_ns.len() / 3)?;
     let short_ns = *gaps_ns.select_nth_unstable(third).1;
     gaps_ns.retain(|gap_ns| *gap_ns > short_ns.saturating_mul(RATIO_MIN));
@@ -39,7 +39,7 @@ pub(crate) fn find(times_ns: &[i64]) -> Option<Bursts> {
     }
     let within_ns = long_ns / RATIO_MIN;
     let starts_ns = starts(times_ns, within_ns);
-    let period_ns = median(starts_ns.windows(2).map(|pair| pair[1] - pair[0]).collect())?;
+    let period_ns = median(starts_ns.array_windows().map(|[a, b]| b - a).collect())?;
     Some(Bursts { within_ns, period_ns })
 }
 

@@ -90,7 +90,7 @@ pub(crate) fn merge(
     let (mut intervals_ns, mut of_short_clients_ns) = (Vec::new(), Vec::new());
     for (client, times_ns) in (0..).zip(clients) {
         // Heartbeats that arrive together say nothing about the interval.
-        let gaps_ns = times_ns.windows(2).map(|pair| pair[1] - pair[0]);
+        let gaps_ns = times_ns.array_windows().map(|[a, b]| b - a);
         let gaps_ns = Vec::from_iter(gaps_ns.filter(|gap_ns| *gap_ns > 0));
         let list = if gaps_ns.len() >= 3 { &mut intervals_ns } else { &mut of_short_clients_ns };
         list.extend(median(gaps_ns).map(i64::cast_unsigned));
@@ -121,7 +121,7 @@ pub(crate) fn merge(
 /// Spreads the times within each second, if the client sends more than once a second. Returns
 /// whether it does.
 fn spread_within_seconds(times_ns: &mut [i64]) -> bool {
-    let gaps_ns = Vec::from_iter(times_ns.windows(2).map(|pair| pair[1] - pair[0]));
+    let gaps_ns = Vec::from_iter(times_ns.array_windows().map(|[a, b]| b - a));
     if gaps_ns.is_empty() || resolution::usual_gap_ns(gaps_ns, SECOND_NS) > SECOND_NS / 10 * 9 {
         return false;
     }

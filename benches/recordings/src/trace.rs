@@ -61,7 +61,7 @@ impl Trace {
             return nominal.max(1);
         }
         let mut gaps: Vec<u64> =
-            self.rows.windows(2).map(|pair| pair[1].sent_ns - pair[0].sent_ns).collect();
+            self.rows.array_windows().map(|[a, b]| b.sent_ns - a.sent_ns).collect();
         if gaps.is_empty() {
             return 1;
         }

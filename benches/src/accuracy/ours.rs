@@ -44,7 +44,7 @@ fn config(interval: Duration) -> Config {
 
 /// The least interval and the greatest `timeout_max` that the detector accepts.
 pub(super) const INTERVAL_MIN: Duration = Duration::from_micros(1);
-pub(super) const TIMEOUT_LIMIT: Duration = Duration::from_secs(3_650 * 86_400);
+pub(super) const TIMEOUT_LIMIT: Duration = Duration::from_hours(3_650 * 24);
 
 pub(super) fn calibrated(config: Config) -> Box<dyn Detector> {
     // A trace lasts at most 104 days, so its interval is within the allowed range.

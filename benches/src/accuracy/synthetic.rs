@@ -234,8 +234,7 @@ mod tests {
             let rows = named(name).rows;
             let lost = |row: &Row| row.received_ns.is_none();
             let total = rows.iter().filter(|row| lost(row)).count() as f64;
-            let bursts =
-                rows.windows(2).filter(|pair| !lost(&pair[0]) && lost(&pair[1])).count() as f64;
+            let bursts = rows.array_windows().filter(|[a, b]| !lost(a) && lost(b)).count() as f64;
             assert!((0.006..0.014).contains(&(total / ROWS as f64)), "{name}: {total}");
             assert!((total / bursts / burst - 1.0).abs() < 0.35, "{name}: {}", total / bursts);
         }
@@ -257,8 +256,7 @@ mod tests {
     #[test]
     fn a_stall_releases_what_it_held_at_one_instant() {
         let rows = named("synthetic_catch_up").rows;
-        let together =
-            rows.windows(2).filter(|pair| pair[0].received_ns == pair[1].received_ns).count();
+        let together = rows.array_windows().filter(|[a, b]| a.received_ns == b.received_ns).count();
         assert!(together > 20, "{together}");
         let longest = rows
             .windows(2)

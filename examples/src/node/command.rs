@@ -323,7 +323,7 @@ fn clock<'a>(mut words: impl Iterator<Item = &'a str>) -> anyhow::Result<FaultCo
 }
 
 /// The longest delay of a datagram. Anything longer is equivalent to a loss.
-const DELAY_MAX: Duration = Duration::from_secs(3600);
+const DELAY_MAX: Duration = Duration::from_hours(1);
 
 fn delay(word: Option<&str>) -> anyhow::Result<Duration> {
     let delay = parse_duration(word.unwrap_or_default())?;

@@ -63,7 +63,7 @@ fn check_interval(samples: &[Sample], interval_ns: i64) -> Result<(), ParseError
     let [first, .., last] = samples else { return Ok(()) };
     let gap_ns =
         |a: &Sample, b: &Sample| (b.sent_ns - a.sent_ns) as f64 / (b.seq - a.seq).max(1) as f64;
-    let gaps = samples.windows(2).map(|pair| gap_ns(&pair[0], &pair[1]) as i64).collect();
+    let gaps = samples.array_windows().map(|[a, b]| gap_ns(a, b) as i64).collect();
     let (mean_ns, median_ns) = (gap_ns(first, last), median(gaps).unwrap_or(interval_ns));
     let found_ns = match interval_ns as f64 {
         given if mean_ns < 0.9 * given => mean_ns as i64,
@@ -80,7 +80,7 @@ fn check_shorter_interval(samples: &[Sample], interval_ns: i64) -> Result<(), Pa
     if samples.len() < ARRIVALS_MIN {
         return Ok(());
     }
-    let gaps = || samples.windows(2).map(|pair| (pair[1].sent_ns - pair[0].sent_ns, pair[1].line));
+    let gaps = || samples.array_windows().map(|[a, b]| (b.sent_ns - a.sent_ns, b.line));
     let mut gaps_ns = Vec::from_iter(gaps().map(|(gap_ns, _)| gap_ns));
     let quarter = gaps_ns.len() / 4;
     let found_ns = *gaps_ns.select_nth_unstable(quarter).1;

@@ -87,7 +87,7 @@ fn find_rounds(hosts: &mut [Host]) {
         return;
     }
     for host in hosts.iter_mut().filter(|host| !has_losses(host)) {
-        let lines = host.records.windows(2).map(|pair| pair[0].line.abs_diff(pair[1].line).into());
+        let lines = host.records.array_windows().map(|[a, b]| a.line.abs_diff(b.line).into());
         host.round_lines = median(lines.collect()).map(|usual| (usual + usual / 2) as u32);
     }
 }
@@ -130,7 +130,7 @@ fn recording(
     // Records without a send time are filled in too, and have been counted before.
     *room += host.records.len().saturating_sub(samples.len()) as u64;
     // Numbers that never count in steps of one do not show what is missing.
-    let counts = samples.windows(2).any(|pair| pair[0].seq + 1 == pair[1].seq);
+    let counts = samples.array_windows().any(|[a, b]| a.seq + 1 == b.seq);
     if format.timing != Timing::Exact {
         samples = samples::fill(samples, room)?;
     } else if counts && format.numbers == Numbers::AsWritten {

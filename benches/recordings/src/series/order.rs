@@ -111,8 +111,7 @@ fn number_by_time(
         _ => stamp_ns(record),
     };
     records.sort_by_key(sent_ns);
-    let gaps_ns: Vec<i64> =
-        records.windows(2).map(|pair| sent_ns(&pair[1]) - sent_ns(&pair[0])).collect();
+    let gaps_ns: Vec<i64> = records.array_windows().map(|[a, b]| sent_ns(b) - sent_ns(a)).collect();
     let usual_ns = resolution::usual_gap_ns(gaps_ns.clone(), resolution_ns);
 
     // No request is missing between two rounds of the logger.

@@ -104,7 +104,7 @@ pub(super) fn longest_gap(hosts: &[Host]) -> Option<LongestGap> {
         let mut times =
             Vec::from_iter(host.records.iter().filter_map(|it| Some((it.at_ns?, it.line))));
         times.sort_unstable();
-        times.windows(2).map(|pair| (pair[1].0 - pair[0].0, pair[1])).max()
+        times.array_windows().map(|&[a, b]| (b.0 - a.0, b)).max()
     };
     let (length_ns, end) = hosts.iter().filter_map(of_host).max()?;
     Some(LongestGap { length_ns, end, rows: hosts.iter().map(|host| host.records.len()).sum() })

@@ -66,7 +66,7 @@ fn gaps_after_arrivals(host: &Host) -> (Vec<i64>, i64) {
     let mut lines: Vec<(i64, bool)> = lines.collect();
     lines.sort_unstable();
     let stamps_ns: Vec<i64> = lines.iter().map(|(at_ns, _)| *at_ns).collect();
-    let after_arrivals = lines.windows(2).filter(|pair| pair[0].1);
+    let after_arrivals = lines.array_windows().filter(|[before, _]| before.1);
     (after_arrivals.map(|pair| pair[1].0 - pair[0].0).collect(), resolution::of(&stamps_ns))
 }
 
@@ -75,6 +75,6 @@ fn gaps_after_arrivals(host: &Host) -> (Vec<i64>, i64) {
 fn regular_share(gaps_ns: &[i64], short_ns: i64, resolution_ns: i64) -> f64 {
     let are_alike = |a: i64, b: i64| a.max(b) - a.min(b) <= a.min(b) / 4 + resolution_ns;
     let like_short = gaps_ns.iter().filter(|gap_ns| are_alike(**gap_ns, short_ns)).count();
-    let like_last = gaps_ns.windows(2).filter(|pair| are_alike(pair[0], pair[1])).count();
+    let like_last = gaps_ns.array_windows().filter(|[a, b]| are_alike(*a, *b)).count();
     like_short.max(like_last) as f64 / gaps_ns.len() as f64
 }

@@ -108,10 +108,7 @@ fn rows_that_share_a_second_are_spread_over_it() {
     let text = format!("time,rtt_ms\n{}", (7..1_003).map(row).collect::<String>());
     let (found, _) = timing(text, &hints(0, None));
     assert_eq!(found.len(), 996);
-    assert!(
-        found.windows(2).all(|pair| (pair[1].0 - pair[0].0).abs_diff(100_000) < 1_000),
-        "{found:?}"
-    );
+    assert!(found.array_windows().all(|[a, b]| (b.0 - a.0).abs_diff(100_000) < 1_000), "{found:?}");
 }
 
 #[test]

@@ -8,7 +8,7 @@ use crate::accuracy::ours;
 
 /// The intervals that `gossip` accepts.
 pub const GOSSIP_INTERVALS: RangeInclusive<Duration> =
-    Duration::from_millis(10)..=Duration::from_secs(60);
+    Duration::from_millis(10)..=Duration::from_mins(1);
 /// No shorter longest timeout is advised, as a short recording does not show the rare silences.
 const TIMEOUT_MAX_LEAST: Duration = Duration::from_secs(5);
 

@@ -25,7 +25,7 @@ const TIMEOUT_INTERVALS: [f64; 6] = [1.5, 2.5, 3.5, 5.0, 10.0, 20.0];
 /// One part in so many of the heartbeats is the warm-up.
 const WARM_UP_ONE_IN: usize = 5;
 /// The default longest timeout is no longer than this, unless that is less than five intervals.
-const TIMEOUT_MAX_USUAL: Duration = Duration::from_secs(120);
+const TIMEOUT_MAX_USUAL: Duration = Duration::from_mins(2);
 
 /// What a detector did with one setting.
 #[derive(Debug, Clone, Copy, PartialEq)]

@@ -177,7 +177,7 @@ impl Arguments {
 }
 
 fn interval(text: &str) -> Result<Duration, String> {
-    let year = Duration::from_secs(365 * 86_400);
+    let year = Duration::from_hours(365 * 24);
     match humantime::parse_duration(text) {
         Ok(interval) if (Duration::from_micros(1)..=year).contains(&interval) => Ok(interval),
         _ => Err("give the time between two heartbeats, 1us to 365days, such as 100ms".into()),

@@ -149,7 +149,7 @@ fn table_chart_readout_and_advice_agree_on_servers() {
                 Some((seq * 1_000_000 + u64::from(client) * 40_000) * interval_ms + delay?)
             };
             let times = Vec::from_iter(delays.filter_map(at));
-            silences.extend(times.windows(2).map(|it| (it[0], (it[1] - it[0]) as f64 / 1e9)));
+            silences.extend(times.array_windows().map(|&[a, b]| (a, (b - a) as f64 / 1e9)));
             arrivals.extend(times.iter().map(|&at_ns| ClientArrival { at_ns, client }));
         }
         arrivals.sort_by_key(|arrival| arrival.at_ns);

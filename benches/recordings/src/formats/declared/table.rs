@@ -151,7 +151,7 @@ impl Reader for Table {
             {
                 return Err(Fault::EmptyLines.at(pair[1].line));
             }
-            let between = host.records.windows(2).map(|pair| pair[1].line - pair[0].line - 1);
+            let between = host.records.array_windows().map(|[a, b]| b.line - a.line - 1);
             let what = "lines without a value, which are not losses (write `timeout` for one)";
             contents.notes.count(what, between.sum::<u32>() as usize);
         }
@@ -219,8 +219,8 @@ fn by_known_names(grid: &Grid) -> Result<Assigned, ParseError> {
 fn role_of_numbers(grid: &Grid) -> Role {
     let values = Vec::from_iter(grid.values(0).filter(|value| !is_missing(value)));
     let numbers = Vec::from_iter(values.iter().filter_map(|it| Style::of(it).magnitude(it)));
-    let rises = numbers.windows(2).filter(|pair| pair[0] < pair[1]).count();
-    let falls = numbers.windows(2).filter(|pair| pair[0] > pair[1]).count();
+    let rises = numbers.array_windows().filter(|[a, b]| a < b).count();
+    let falls = numbers.array_windows().filter(|[a, b]| a > b).count();
     let is_dated = values.first().is_some_and(|value| Stamp::is_whole(value));
     if is_dated || rises > 10 * falls { Role::Time } else { Role::Rtt }
 }
