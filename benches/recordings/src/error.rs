@@ -142,12 +142,17 @@ pub enum Fault {
     },
     /// Too short a log of requests to judge.
     #[error(
-        "the file ends after {found} responses, and {needed} are needed; record for longer, or \
-         check any value of --ok"
+        "only {found} requests have a response, and {needed} are needed; {unanswered} have none, \
+         and {skipped} lines were skipped, as failed requests are; record for longer, or check \
+         any --ok, --from and --to"
     )]
     FewResponses {
         /// The requests that have a response.
         found: usize,
+        /// The others.
+        unanswered: usize,
+        /// The lines that were not read as requests.
+        skipped: usize,
         /// The least that are enough.
         needed: usize,
     },

@@ -76,10 +76,12 @@ fn in_order(contents: &Contents) -> Result<Vec<Request>, ParseError> {
     let responses_ns = || requests.iter().filter_map(|(_, response_ns)| *response_ns);
     let found = responses_ns().count();
     if found < ARRIVALS_MIN {
-        return Err(Fault::FewResponses { found, needed: ARRIVALS_MIN }.at(contents.last_line));
+        let (unanswered, skipped) = (requests.len() - found, contents.notes.skipped());
+        let fault = Fault::FewResponses { found, unanswered, skipped, needed: ARRIVALS_MIN };
+        return Err(fault.at(contents.last_line));
     }
     if responses_ns().all(|ns| ns == 0) {
-        let why = "no request has a response time above 0";
+        let why = "the file has no response times, or all are 0";
         return Err(Fault::NoRequest { why }.at(contents.last_line));
     }
     contents.check_times_change()?;

@@ -47,7 +47,8 @@ pub(crate) fn table(requests: Vec<Request>) -> anyhow::Result<String> {
         "The first {warm_up} requests, a fifth of the log, are a warm-up that is not counted. The \
          shares are of the {} later requests that got a response, and the fixed timeouts are \
          chosen from those responses. RequestTimeout stays between {} and {}. It starts at the \
-         longest timeout, so a short log overstates its mean.",
+         longest timeout, and returns to it while requests get no response. So a short log or an outage \
+         raises its mean.",
         grouped(judged_ns.len()),
         seconds(range.start().as_secs_f64()),
         seconds(range.end().as_secs_f64()),

@@ -36,13 +36,13 @@ fn a_failed_request_is_skipped_and_one_without_a_response_is_kept() {
 fn what_cannot_be_replayed_is_refused_with_its_line() {
     for (header, row, given, line, cause) in [
         ("rtt_ms", "5", "", 2, "this request has no time"),
-        ("time", "{unix}", "", 61, "no request has a response time"),
+        ("time", "{unix}", "", 61, "has no response times"),
         ("sent_s,time_s", "1{n},1", "", 2, "comes before its request"),
         ("sent_s,time_s", "{n},{unix}", "", 2, "over a day after it"),
         ("sent_s,seq,rtt_ms", "7,{n},5", "", 2, "the same time"),
-        ("sent_s,rtt_ms", "{n},", "", 61, "after 0 responses"),
-        ("sent_s,rtt_ms,status", "{n},5,204", "--ok 200", 61, "check any value of --ok"),
-        ("sent_s,rtt_ms", "{n},5", "--to 10", 61, "after 10 responses, and 50 are needed"),
+        ("sent_s,rtt_ms", "{n},", "", 61, "60 have none"),
+        ("sent_s,rtt_ms,status", "{n},5,204", "--ok 200", 61, "60 lines were skipped"),
+        ("sent_s,rtt_ms", "{n},5", "--to 10", 61, "only 10 requests have a response"),
     ] {
         let said = read(&file(header, row, &fleet(1, 60, 1_000)), given).unwrap_err();
         assert!(said.0 == line && said.1.contains(cause), "{header}: {said:?}");

@@ -9,6 +9,9 @@ use crate::accuracy::answer::settings::Settings;
 use crate::accuracy::replay::Replay;
 use crate::number::seconds;
 
+/// The agent's default lease length, which is longer than the library's.
+const AGENT_LEASE: Duration = Duration::from_secs(5);
+
 pub(super) fn for_detector(settings: &Settings) -> [Block; 2] {
     let interval = in_rust(settings.interval);
     let config = if settings.learns_limit() {
@@ -59,6 +62,10 @@ pub(super) fn for_cluster(replay: &Replay, advice: &ClusterAdvice) -> Vec<Block>
         text += &format!(", and up to {} while outages recur", time(longest));
     }
     text += ".";
+    let lease = advice.settings.lease;
+    if ClusterSettings::DEFAULT.lease < lease && lease < AGENT_LEASE {
+        text += &format!(" For the agent, keep its lease length of {}.", time(AGENT_LEASE));
+    }
     if advice.failures > 0 {
         text += &format!(
             " The recording has {} of over {}. Each counts as a failure, unless `--timeout-max` \
@@ -145,6 +152,7 @@ mod tests {
             said.contains("--lease-length 4500ms") && said.contains("3.00 s or less"),
             "{said}"
         );
+        assert!(said.replace('\n', " ").contains("keep its lease length of 5.00 s"), "{said}");
     }
 
     #[test]

@@ -152,6 +152,10 @@ fn comparison(answer: &Answer) -> String {
     let Verdict { threshold, fixed, choice, .. } = answer.verdict;
     let (best_set, best_fixed) = (&answer.set(threshold).score, &answer.fixed(fixed).score);
     let conclusion = match choice {
+        Choice::Set if answer.set(answer.settings.threshold).score.timeout > best_fixed.timeout => {
+            "a `PeerSet` can be faster than a fixed timeout, but it is slower with the advised \
+             threshold"
+        }
         Choice::Set => "a `PeerSet` is better than a fixed timeout",
         Choice::Fixed(_) => {
             "a `PeerSet` is not clearly better, so use a fixed timeout, which is simpler"
@@ -249,6 +253,15 @@ mod tests {
         assert!(mixed.contains("a `PeerSet` is better than a fixed timeout"), "{mixed}");
         let equal = comparison(&answer(log(|_, _, random| if random < 0.01 { 2.0 } else { 1.0 })));
         assert!(equal.contains("so use a fixed timeout"), "{equal}");
+    }
+
+    #[test]
+    fn a_set_is_not_called_better_if_the_advised_one_is_slower() {
+        let mut answer = answer(log(stalls));
+        let (threshold, fixed) = (answer.settings.threshold, answer.verdict.fixed);
+        let advised = answer.rows.iter_mut().find(|row| row.threshold == Some(threshold));
+        advised.unwrap().score.timeout = fixed.as_secs_f64() + 1.0;
+        assert!(comparison(&answer).contains("it is slower with the advised threshold"));
     }
 
     #[test]
