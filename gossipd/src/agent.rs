@@ -97,9 +97,10 @@ impl Agent {
         if self.node().has_joined() { Ok(()) } else { Err(Problem::alone()) }
     }
 
-    /// Also fails during a rejoin, when a running member may be missing from the list.
+    /// Fails until the agent is ready, and during a rejoin, when a running member may be missing
+    /// from the list.
     pub(crate) async fn require_member_list(&self, unlisted: &NodeId) -> Result<(), Problem> {
-        self.require_joined().await?;
+        self.require_ready().await?;
         if self.0.joining.is_rejoining(self.node(), unlisted).await? {
             Err(Problem::joining())
         } else {

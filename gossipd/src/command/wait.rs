@@ -144,7 +144,12 @@ impl Until {
             Ok(answer) => {
                 *was_known = true;
                 let about: About = answer.parse()?;
-                let is_so = if wants_member { about.usable } else { about.addr.is_none() };
+                let is_so = if wants_member {
+                    about.usable
+                } else {
+                    // An agent that is alone knows its stored voters, but not whether they run.
+                    about.addr.is_none() && !agent.get("/v1/self").await?.parse::<Own>()?.alone
+                };
                 Ok(is_so.then_some(answer))
             }
             Err(Failure::Refused(problem)) if problem.is_not_found() => match self {

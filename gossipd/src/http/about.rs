@@ -33,6 +33,7 @@ pub(super) async fn about(
     let voters = node.voter_health().await?.map(|health| health.voters).unwrap_or_default();
     let vote = voters.into_iter().find(|(voter, _)| *voter == id);
     if member.is_none() && vote.is_none() && entries.is_empty() && verdict == Verdict::Undecided {
+        agent.require_joined().await?;
         return Err(Problem::not_found(format!(
             "this agent knows no node called \"{}\"",
             crate::print::plain(&name)

@@ -114,7 +114,9 @@ fn a_voter_is_known_although_it_has_not_returned_after_all_have_crashed() {
     n1.restart("n1", &["--voters", "n1,n2,n3", "--lease-length", "3s"]);
     let about = n1.get("/v1/members/n3");
     assert!(about["verdict"] != "alive" && about["vote"].is_string(), "{about}");
-    assert_eq!(n1.status("GET", "/v1/members/n4").0, 404);
+    // It is alone, so it cannot tell whether either of these runs elsewhere.
+    assert_eq!(n1.status("GET", "/v1/members/n4").0, 503);
+    assert_eq!(n1.run(&["wait", "gone", "n3", "--timeout", "0"]).status.code(), Some(75));
 }
 
 #[test]
