@@ -167,6 +167,8 @@ async fn states(out: &Path) -> Result<()> {
             .seeds(nodes.first().map(|first| first.addr().to_string()))
             .voters(["n1", "n2", "n3"])
             .lease(3000 * MS)
+            // Otherwise the files have format 2 only until just after the bootstrap.
+            .configure(|config| config.raise_after(Duration::MAX))
             .data_dir(dir.path().join(format!("n{number}")));
         nodes.push(builder.start_on_thread().await?);
     }
