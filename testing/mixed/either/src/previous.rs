@@ -14,7 +14,7 @@ use today::{Event, Identity, NodeId, Record, Suspicion, Verdict};
 use released::core::Node;
 use today::core::{Rejoin, RejoinReason, RejoinSetup};
 use today::store::{StoreReply, StoreRequest, Version};
-use today::wire::{self, ExitNotice, Head, Message};
+use today::wire::ExitNotice;
 
 use crate::SuspicionLevel;
 use crate::state::{Batch, Snapshot};
@@ -29,30 +29,18 @@ pub struct Old {
     view: Option<(Arc<released::voters::View>, Arc<View>)>,
     leases: Vec<(LeaseName, Wanted)>,
     writing: Option<Durable>,
-    config: today::Config,
-    /// How many messages it has rejected that are newer than the release, and whose loss it must
-    /// tolerate.
-    too_new: u64,
 }
 
 impl Old {
     pub fn new(now: Now, setup: &Setup) -> Self {
-        Self::of(Node::new(to::now(now), to::setup(setup)), setup)
+        Self::of(Node::new(to::now(now), to::setup(setup)))
     }
 
-    fn of(node: Node, setup: &Setup) -> Self {
+    fn of(node: Node) -> Self {
         let identity = to::today(node.identity());
         let record = (node.record().clone(), to::today(node.record()));
-        let mut old = Self {
-            node,
-            identity,
-            record,
-            view: None,
-            leases: Vec::new(),
-            writing: None,
-            config: setup.config.clone(),
-            too_new: 0,
-        };
+        let mut old =
+            Self { node, identity, record, view: None, leases: Vec::new(), writing: None };
         old.look();
         old
     }
@@ -81,11 +69,7 @@ impl Old {
     }
 
     pub fn handle_arrived(&mut self, now: Now, arrived: Duration, from: SocketAddr, bytes: &[u8]) {
-        let rejected = self.rejected_all();
         self.act(|node| node.handle_arrived(to::now(now), arrived, from, bytes));
-        if self.rejected_all() > rejected && is_too_new(&self.config, bytes) {
-            self.too_new += 1;
-        }
     }
 
     pub fn handle_timeout(&mut self, now: Now) {
@@ -169,7 +153,7 @@ impl Old {
     }
 
     pub fn rejected_all(&self) -> u64 {
-        self.node.counters().rejected_all() - self.too_new
+        self.node.counters().rejected_all()
     }
 
     pub fn view(&self) -> Option<&Arc<View>> {
@@ -297,7 +281,7 @@ impl Old {
     }
 
     pub fn with_store(now: Now, setup: &Setup) -> Self {
-        Self::of(Node::with_store(to::now(now), to::setup(setup), None), setup)
+        Self::of(Node::with_store(to::now(now), to::setup(setup), None))
     }
 
     pub fn poll_store(&mut self) -> Option<StoreRequest> {
@@ -357,10 +341,4 @@ impl Old {
     pub fn retry_write(&mut self, now: Now) -> bool {
         self.act(|node| node.retry_write(to::now(now)))
     }
-}
-
-/// Whether a datagram has a quorum message that was added after the release.
-fn is_too_new(config: &today::Config, bytes: &[u8]) -> bool {
-    let head = wire::decode(config, bytes, &mut Vec::new()).map(|frame| frame.head);
-    matches!(head, Ok(Head::Quorum(it)) if matches!(it.message, Message::BootstrapOffer { .. }))
 }

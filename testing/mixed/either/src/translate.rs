@@ -68,6 +68,7 @@ pub(crate) fn wanted(of: released::core::quorum::Wanted) -> Wanted {
         Of::Grant { request } => Wanted::Grant { request },
         Of::Held { token } => Wanted::Held { token: today(&token) },
         Of::Return { token, again } => Wanted::Return { token: today(&token), again },
+        Of::Abandoned { token } => Wanted::Abandoned { token: today(&token) },
     }
 }
 
