@@ -156,19 +156,6 @@ fn upgrade_voters() -> Cluster {
     cluster
 }
 
-/// Raises the cluster version, which the release supports too.
-fn raise_cluster_version(cluster: &mut Cluster) {
-    assert_eq!(cluster.level(0), (0, Vec::new()));
-    cluster.nodes.fleet.tell(1, "level raise");
-    let until = Instant::now() + LONGEST;
-    for node in VOTERS {
-        while cluster.level(node) != (2, Vec::new()) {
-            assert!(Instant::now() < until, "n{node} has not raised the level");
-            std::thread::sleep(Duration::from_millis(100));
-        }
-    }
-}
-
 /// The old node has held its lease throughout. It releases the lease, and is upgraded too.
 fn upgrade_holder(cluster: &mut Cluster) {
     cluster.nodes.fleet.tell(HOLDER, "standing");
@@ -185,7 +172,10 @@ fn upgrade_holder(cluster: &mut Cluster) {
 #[ignore = "needs the program of the release: run .ci/upgrade"]
 fn a_cluster_of_the_latest_release_is_upgraded_while_it_runs() {
     let mut cluster = upgrade_voters();
-    raise_cluster_version(&mut cluster);
+    // The release has raised the cluster version at its bootstrap.
+    for node in VOTERS {
+        assert_eq!(cluster.level(node), (2, Vec::new()));
+    }
     cluster.replace(2, Latest);
     cluster.replace(2, Today);
     upgrade_holder(&mut cluster);
