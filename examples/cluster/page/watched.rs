@@ -427,7 +427,7 @@ impl Watched {
             }
             Order::See { node } => {
                 let index = place(nodes, &node)?;
-                anyhow::ensure!(nodes.state(index) == State::Running, "{node} is not running.");
+                anyhow::ensure!(nodes.state(index) == State::Running, "{node} is down or paused.");
                 (self.seen_by, self.is_view_picked) = (index, true);
                 format!("The page now shows the view from {node}.")
             }

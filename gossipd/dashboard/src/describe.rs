@@ -93,7 +93,7 @@ pub(crate) fn describe(own: &NodeId, report: &Report) -> Option<Phrase> {
             about(own, &format!(" has a wall clock that drifts by {:+.1} ms a second", 1e3 * rate))
         }
         Report::SeedsSilent { rounds, .. } => note(&format!(
-            "no seed answers (tried {rounds} times): check that one is running and reachable"
+            "no seed answers (attempt {rounds}): check that one is running and reachable"
         )),
         Report::SeedOfOtherCluster { addr, .. } => {
             note(&format!("the seed at {addr} belongs to a cluster with another name"))

@@ -203,15 +203,13 @@ fn voter_problems(writer: &mut Writer, collector: &Collector) {
                 "nothing can be decided any more: a majority of the voters have lost their storage",
             ),
         );
-    } else if votes.may_fail.is_none() && collector.store.is_some() {
-        writer.push(
-            Severity::Bad,
-            text.say("nothing can be decided, since too few voters are healthy"),
-        );
     } else if votes.may_fail.is_none() {
-        let text = text
-            .say("nothing can be decided, since too few voters are healthy: bring back ")
-            .names(&unhealthy);
+        // The voters may still be deciding beyond a partition.
+        let text = text.name(&collector.own).say(" hears too few healthy voters for a decision");
+        let text = match collector.store {
+            Some(_) => text,
+            None => text.say(": reconnect or bring back ").names(&unhealthy),
+        };
         writer.push(Severity::Bad, text);
     } else if votes.may_fail == Some(0) && !unhealthy.is_empty() {
         writer.push(

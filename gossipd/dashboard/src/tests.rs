@@ -140,9 +140,9 @@ fn the_most_severe_problem_comes_first() {
     assert_eq!(overview.summary.mood, Severity::Bad);
     assert_eq!(
         headline(&overview),
-        "n1 has lost the majority of the voters: it cannot hold leases. nothing can be decided, \
-         since too few voters are healthy: bring back n2 and n3. n3 is suspended. n2 is suspected \
-         by 2 members. one member is healthy"
+        "n1 has lost the majority of the voters: it cannot hold leases. n1 hears too few healthy \
+         voters for a decision: reconnect or bring back n2 and n3. n3 is suspended. n2 is \
+         suspected by 2 members. one member is healthy"
     );
 }
 

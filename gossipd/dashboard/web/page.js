@@ -189,7 +189,7 @@ function leasesAndVoters({ view, node }) {
   const unhealthy = view?.voters.some(({ condition }) => condition !== 'well')
   fill('voters', view ? [
     el('p', {}, view.voters.map(({ node, condition }) => [tag(condition, condition === 'well' ? node : `${node} ${words(condition)}`), ' '])),
-    unhealthy && el('p', { class: 'note' }, view.advice, '.'),
+    unhealthy && el('p', { class: 'note' }, `As ${node} sees it: ${view.advice}.`),
   ] : el('p', { class: 'note' }, 'There are none yet.'))
 }
 
