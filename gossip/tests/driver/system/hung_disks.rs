@@ -16,11 +16,17 @@ use crate::common::{builder, joined, soon, until};
 struct Hung(std::path::PathBuf);
 
 impl Hung {
-    fn new(disk: &std::path::Path) -> Self {
-        let path = disk.join("state.tmp");
+    /// Lets a write that is under way finish, because it has the temporary file until then.
+    async fn new(disk: &std::path::Path) -> Self {
+        let (fifo, path) = (disk.join("fifo"), disk.join("state.tmp"));
         let made =
-            std::process::Command::new("mkfifo").arg(&path).status().expect("there is mkfifo");
+            std::process::Command::new("mkfifo").arg(&fifo).status().expect("there is mkfifo");
         assert!(made.success());
+        until("a moment without a write", async || match std::fs::hard_link(&fifo, &path) {
+            Err(error) if error.kind() == std::io::ErrorKind::AlreadyExists => false,
+            linked => linked.map(|()| true).expect("a link"),
+        })
+        .await;
         Self(path)
     }
 }
@@ -44,7 +50,7 @@ async fn a_disk_that_hangs_holds_up_the_end_but_not_the_address() {
         builder("one", &[]).voters(["one"]).data_dir(disk.path()).start().await.expect("starts");
     let addr = node.addr();
     let lease = soon("a grant", node.acquire("db")).await.expect("granted");
-    let hung = Hung::new(disk.path());
+    let hung = Hung::new(disk.path()).await;
     // A grant has to be written to the disk first.
     let more = tokio::time::timeout(Duration::from_millis(500), node.acquire("more")).await;
     assert!(more.is_err(), "granted, or refused: {more:?}");
@@ -83,7 +89,7 @@ async fn a_node_whose_next_incarnation_hangs_can_be_stopped() {
         std::fs::write(&state, backup.expect("a state")).expect("put back");
 
         let back = two().start().await.expect("starts");
-        let hung = Hung::new(disk.path());
+        let hung = Hung::new(disk.path()).await;
         let (addr, mut events) = (back.addr(), back.events());
         soon("a refusal", async {
             while !matches!(
@@ -117,7 +123,7 @@ async fn no_incarnation_is_announced_before_it_is_persisted() {
     let heard = || seed.recv(&mut [0; 2048]).is_ok();
     let disk = tempfile::tempdir().expect("a directory");
     let starter = builder("one", &[seed.local_addr().expect("bound")]).data_dir(disk.path());
-    let hung = Hung::new(disk.path());
+    let hung = Hung::new(disk.path()).await;
     let (tell, told) = std::sync::mpsc::channel();
     let read = std::thread::spawn({
         let (path, tell) = (hung.0.clone(), tell.clone());
