@@ -31,6 +31,18 @@ pub enum Mutant {
     TakesTrustForAnswer,
     /// The levels of a node that hears nobody follow its detectors.
     HeedsPhiWhileCutOff,
+    /// The level of a member that is no neighbour rises only when it is declared dead.
+    WaitsForDeath,
+    /// A suspected member's level stays low while its last acknowledgement is recent.
+    OverlooksSuspicion,
+    /// A dead member's level is zero.
+    ZeroesDead,
+    /// A reply does not lower its sender's level.
+    IgnoresReplies,
+    /// A flapping node never returns to the pools.
+    StaysFlapping,
+    /// An old record of a member replaces what was known of its later incarnation.
+    BelievesOldRecord,
     /// A new process gives levels from stored tombstones at once.
     BelievesOldTombstones,
     /// Restarted voters decide at once.

@@ -65,6 +65,27 @@ pub enum Rule {
     PacketRate { rate: f64, burst: Nanos },
 }
 
+impl Rule {
+    /// Whether it cuts links, and leaves all others alone.
+    pub fn is_cut(&self) -> bool {
+        matches!(self, Self::Partition(_) | Self::OneWay(..) | Self::Reject(..))
+    }
+
+    /// Whether it loses or delays some datagrams from one host to another, without cutting the link.
+    pub fn degrades(&self, from: usize, to: usize) -> bool {
+        match self {
+            Self::LossTo(host, _) => *host == to,
+            Self::Slow(sources, sinks, _) | Self::Narrow(sources, sinks) => {
+                sources.contains(&from) && sinks.contains(&to)
+            }
+            Self::Held(side, _) => side.contains(&from) != side.contains(&to),
+            Self::Recorded { host, both_ways, .. } => *host == from || (*both_ways && *host == to),
+            Self::Duplicate(_) | Self::ForgedRefusals(_) => false,
+            _ => !self.is_cut(),
+        }
+    }
+}
+
 #[derive(Debug, Clone)]
 pub struct Network {
     /// Active rules, each with the number of its fault.
@@ -152,13 +173,6 @@ impl Network {
     /// Whether no rule cuts the link between two hosts, in either direction.
     pub fn connects(&self, one: usize, other: usize) -> bool {
         self.carries(one, other) && self.carries(other, one)
-    }
-
-    /// Whether the active rules only cut links, and neither lose nor delay anything else.
-    pub fn only_cuts(&self) -> bool {
-        let is_cut =
-            |rule: &Rule| matches!(rule, Rule::Partition(_) | Rule::OneWay(..) | Rule::Reject(..));
-        self.rules.iter().all(|(_, rule)| is_cut(rule))
     }
 
     /// The same for one direction.

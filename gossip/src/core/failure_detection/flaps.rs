@@ -316,7 +316,8 @@ impl Flaps {
     /// What this node's metadata should say.
     pub(crate) fn flapping(&self, cx: &Context) -> Option<Flapping> {
         let outage = self.latest.as_ref().filter(|it| it.counts(cx)).or(self.previous.as_ref())?;
-        outage.entry.filter(|_| cx.now.boot < outage.began + intervals(cx, KEPT_OUT_INTERVALS))
+        let is_kept_out = cx.now.boot < outage.began + intervals(cx, KEPT_OUT_INTERVALS);
+        outage.entry.filter(|_| is_kept_out || mutant!(StaysFlapping))
     }
 
     fn entry_for(&self, cx: &Context, began: Duration, is_starved: bool) -> Option<Flapping> {

@@ -22,8 +22,8 @@ pub struct NoFalseSpareVoter(BTreeMap<usize, LostVoters>);
 #[derive(Debug, Clone, Default)]
 struct LostVoters {
     since: BTreeMap<StorageId, Nanos>,
-    /// When each voter last had a link to the host.
-    linked_at: BTreeMap<StorageId, Nanos>,
+    /// When the host's heartbeats could last reach each voter.
+    reached_at: BTreeMap<StorageId, Nanos>,
     checked: Nanos,
 }
 
@@ -49,8 +49,8 @@ impl Check for NoFalseSpareVoter {
             let index = world.hosts.iter().position(|host| host.disk == *voter);
             let works = index.is_some_and(|index| works(&world.hosts[index]));
             let is_linked = index.is_some_and(|index| world.network.connects(index, host));
-            if is_linked {
-                lost.linked_at.insert(*voter, world.now);
+            if index.is_some_and(|index| world.network.carries(host, index)) {
+                lost.reached_at.insert(*voter, world.now);
             }
             if works && is_linked {
                 lost.since.remove(voter);
@@ -59,13 +59,13 @@ impl Check for NoFalseSpareVoter {
             let since = lost.since.entry(*voter).or_insert(world.now);
             // If only the direction towards the voter has failed, and the voter recovers within a
             // lease length, it can still vouch for the last heartbeat that it got. It then counts
-            // as lost only since the link failed.
-            if let Some(&linked_at) = lost.linked_at.get(voter)
+            // as lost only since that direction failed.
+            if let Some(&reached_at) = lost.reached_at.get(voter)
                 && works
                 && index.is_some_and(|index| world.network.carries(index, host))
-                && world.now < linked_at + lease
+                && world.now < reached_at + lease
             {
-                *since = linked_at.max(*since);
+                *since = reached_at.max(*since);
             }
         }
         let limit = LEASES_TO_NOTICE * lease;

@@ -315,3 +315,14 @@ fn rules_that_nothing_else_breaks_are_caught() {
     ];
     all_caught(&cases);
 }
+
+/// Three voters hear a member that does not hear them, and then the reverse. At the change they
+/// vouch for its last heartbeat, so they are lost only from then on.
+#[test]
+fn a_voter_is_not_lost_while_it_can_vouch_for_a_heartbeat() {
+    let scenario = Scenario::calm(1, 6, 100)
+        .voters(5)
+        .with(100, 125, Fault::Net(Rule::OneWay(vec![0, 1, 2], vec![5])))
+        .with(124, 160, Fault::Net(Rule::OneWay(vec![5], vec![0, 1, 2])));
+    run(&scenario, false, &|_| {}).unwrap_or_else(|failure| panic!("{}", failure.what));
+}

@@ -1,8 +1,10 @@
 //! The invariants of the lasting faults hold, and each catches a mutant.
 
 use gossip::Metadata;
+use gossip::core::mutant::Mutant;
 use gossip::wire::{Extension, Head, Item, Tag};
-use gossip_sim::fault::Scenario;
+use gossip_sim::SECOND;
+use gossip_sim::fault::{Fault, Scenario};
 use gossip_sim::lasting::LastingFault;
 use gossip_sim::lasting::pools::SecondEvent;
 use gossip_sim::mutants::{PoolBug, forge};
@@ -65,6 +67,23 @@ fn a_member_that_hides_its_partial_links_is_caught() {
 #[test]
 fn a_member_that_hides_its_flaps_is_caught() {
     caught(LastingFault::Flapping, |world| hide(world, Metadata::FLAPPING), "flapping");
+}
+
+#[test]
+fn a_member_that_is_still_flapping_30_s_after_a_repair_is_caught() {
+    let scenario = calm(1, 6, 0).with(30, 50, Fault::Pause(4)).with(70, 90, Fault::Pause(4));
+    let failure = || {
+        let mut run = Run::new(&scenario, false, &|_| {});
+        run.run_for(10 * SECOND).unwrap_or_else(|failure| panic!("{}", failure.what));
+        // Its second event restarts no node, which would end the flapping.
+        LastingFault::OneLink
+            .play(&mut run, SecondEvent::BrokenLink as u64)
+            .err()
+            .map(|failure| failure.what)
+    };
+    assert_eq!(failure(), None);
+    let what = Mutant::StaysFlapping.during(failure).unwrap_or_default();
+    assert!(what.contains("return: n4 is still flapping"), "{what}");
 }
 
 #[test]

@@ -67,20 +67,58 @@ fn the_lasting_faults_catch_their_mutants() -> Result<(), Failure> {
         (LastingFault::Crash, (Mutant::RestartsRamp, "accrues: the level falls")),
         (LastingFault::Crash, (Mutant::StopsRamp, "accrues")),
         (LastingFault::Crash, (Mutant::IgnoresDeaths, "accrues: there is no level")),
-        (LastingFault::BadObserver, (Mutant::BelievesOneObserver, "lowered")),
+        (LastingFault::BadObserver, (Mutant::BelievesOneObserver, "lowered: n")),
     ] {
         // Whether a bad observer suspects anybody depends on which member it is.
-        let script =
-            |run: &mut Run<'_>| (1..4).try_for_each(|seed| fault.play(&mut run.clone(), seed));
+        let script = |run: &mut Run<'_>| {
+            // The rule *replies* would catch that mutant before the fault's own check does.
+            run.unchecked = fault == LastingFault::BadObserver;
+            (1..4).try_for_each(|seed| fault.play(&mut run.clone(), seed))
+        };
         catches(&cluster(24, 3), mutant, script)?;
     }
     Ok(())
 }
 
 #[test]
+fn the_level_of_a_crashed_member_agrees_with_its_health_its_work_and_its_verdict()
+-> Result<(), Failure> {
+    for mutant in [
+        (Mutant::OverlooksSuspicion, "agrees: the member is suspected"),
+        (Mutant::ZeroesDead, "agrees: the member is dead"),
+    ] {
+        catches(&cluster(5, 3), mutant, |run| play(run, Fault::Kill(4), SECOND))?;
+    }
+    // With this mutant, the level follows the work within three seconds.
+    catches(&cluster(24, 3), (Mutant::WaitsForDeath, "raised"), |run| {
+        for voter in 0..3 {
+            run.begin(Fault::SlowDisk(voter, 400 * MS))?;
+        }
+        play(run, Fault::Kill(23), SECOND)
+    })
+}
+
+#[test]
+fn a_level_does_not_fall_while_other_links_lose_datagrams() -> Result<(), Failure> {
+    catches(&cluster(6, 3), (Mutant::RestartsRamp, "accrues: the level falls"), |run| {
+        run.begin(Fault::Net(Rule::LossTo(4, 0.1)))?;
+        play(run, Fault::Kill(5), SECOND)
+    })
+}
+
+#[test]
+fn a_reply_lowers_the_level_at_once() -> Result<(), Failure> {
+    catches(&cluster(24, 3), (Mutant::IgnoresReplies, "replies"), |run| {
+        play(run, Fault::Pause(21), 500 * MS)
+    })
+}
+
+#[test]
 fn a_member_that_is_back_at_work_is_low_on_all_nodes() -> Result<(), Failure> {
     let mutant = (Mutant::ChecksNoClearedMember, "lowered: the member takes work");
     catches(&cluster(24, 3), mutant, |run| {
+        // A fault elsewhere is no excuse.
+        run.begin(Fault::Net(Rule::LossTo(10, 0.01)))?;
         play(run, Fault::Pause(21), 500 * MS)?;
         play(run, Fault::Net(Rule::Partition(vec![22])), 600 * MS)?;
         // This outage ends after the last probe within the pools' hold time.
@@ -91,7 +129,7 @@ fn a_member_that_is_back_at_work_is_low_on_all_nodes() -> Result<(), Failure> {
 
 #[test]
 fn the_level_of_a_deaf_member_does_not_oscillate() -> Result<(), Failure> {
-    let mutant = (Mutant::TakesAnyDatagramForAnswer, "accrues: the level falls");
+    let mutant = (Mutant::TakesAnyDatagramForAnswer, "raised");
     catches(&cluster(5, 0), mutant, |run| {
         run.begin(Fault::Net(Rule::OneWay(vec![0, 1, 2, 3], vec![4])))?;
         run.run_for(10 * SECOND)?;

@@ -28,7 +28,11 @@ impl HealthRecord {
         if let Some(absence) = self.valid_absence(reader, key).filter(|absence| absence.id == *id) {
             let value = absence.ramp.level(self.clock(now), config.interval);
             return Some(SuspicionLevel {
-                value,
+                value: if mutant!(ZeroesDead) && self.dead.contains_key(&key) {
+                    0.0
+                } else {
+                    value
+                },
                 source: absence.source,
                 incarnation: absence.incarnation,
             });

@@ -167,12 +167,14 @@ impl MemberEvidence {
     }
 
     fn is_missing(self, health: Health, opinion: Option<Opinion>) -> bool {
-        let is_suspected =
-            opinion.is_some() && self.heartbeats == Heartbeats::Judged(Opinion::Suspect);
+        let is_suspected = opinion.is_some()
+            && self.heartbeats == Heartbeats::Judged(Opinion::Suspect)
+            && !mutant!(OverlooksSuspicion);
         match health {
             Health::Healthy | Health::Pausing => mutant!(BelievesOneObserver) && self.accusers > 0,
             // The table of the dead has the level of a dead node, and one that has left has none.
             Health::Dead | Health::Left => false,
+            _ if mutant!(WaitsForDeath) && self.heartbeats == Heartbeats::NotExpected => false,
             _ if self.history.was_missing || is_suspected => true,
             _ if self.acknowledges || self.history.has_recent_reply => false,
             // These may not have been asked yet, or are asked only once in a while.

@@ -215,7 +215,7 @@ impl<'a, 'b> Stage<'a, 'b> {
         self.restart(others[0])?;
         self.pass(2 * AGREE_TICKS)?;
         self.expect_now(2 * AGREE_TICKS, PoolRules::unsettled)?;
-        self.await_return(sick, FLAPPING_TICKS - 3 * AGREE_TICKS)
+        self.await_return(FLAPPING_TICKS - 3 * AGREE_TICKS)
     }
 
     /// Most members stall twice for 1.5 s, a minority at a time.
@@ -229,7 +229,7 @@ impl<'a, 'b> Stage<'a, 'b> {
             self.pass(SETTLE_TICKS - AGREE_TICKS)?;
             self.expect_now(SETTLE_TICKS, PoolRules::unsettled)?;
         }
-        self.await_return(stalled[0], FLAPPING_TICKS - SETTLE_TICKS)
+        self.await_return(FLAPPING_TICKS - SETTLE_TICKS)
     }
 
     /// Runs while the faults last. Calls `check` at each tick, beside the rules for all faults.
@@ -293,18 +293,21 @@ impl<'a, 'b> Stage<'a, 'b> {
             stage.expect("return", incomplete, tick, PROMPT_TICKS);
         })?;
         self.expect_now(2 * PROMPT_TICKS, PoolRules::unsettled)?;
-        self.finish()
+        if flapping.is_empty() {
+            return self.finish();
+        }
+        let passed = (self.run.world.now - repaired) / self.tick();
+        self.await_return(FLAPPING_TICKS.saturating_sub(passed as u32))
     }
 
-    /// Checks that a flapping member is back after this many ticks.
-    fn await_return(mut self, member: usize, ticks: u32) -> Result<Timing, Failure> {
+    /// Checks that all members are back after this many ticks, including those that were flapping.
+    fn await_return(mut self, ticks: u32) -> Result<Timing, Failure> {
         self.pass(ticks)?;
         let hosts = self.hosts.clone();
         self.expect_now(FLAPPING_TICKS, |rules, world| {
-            let is_out = rules.offers(world, &hosts, member).is_none();
-            let what =
-                is_out.then(|| format!("n{member} is still out")).or(rules.incomplete(world, &[]));
-            what.map(|what| ("return", what))
+            let flapping = hosts.iter().find(|&&host| is_flapping(world, host));
+            let flapping = flapping.map(|host| format!("n{host} is still flapping"));
+            flapping.or_else(|| rules.incomplete(world, &[])).map(|what| ("return", what))
         })?;
         self.finish()
     }

@@ -122,11 +122,12 @@ fn suspected_after_a_cut(world: &mut World) -> Duration {
 
 #[test]
 fn a_node_that_was_suspected_often_is_trusted_again_as_soon_as_at_first() {
-    // A single time depends on the phases of the heartbeats, so this compares means.
+    // A single time depends on the phases of the heartbeats, so it may be longer than the means.
     let (mut first, mut often) = (Duration::ZERO, Duration::ZERO);
     for seed in 10..16 {
         let mut world = cluster(8, seed);
         let times = [(); 7].map(|()| suspected_after_a_cut(&mut world));
+        assert!(times.iter().all(|&time| time < 4 * INTERVAL), "seed {seed}: {times:?}");
         first += times[0] / 6;
         often += times[6] / 6;
     }

@@ -120,6 +120,9 @@ impl HealthRecord {
 impl HealthRecord {
     /// Notes a member's reply to a probe of any purpose.
     pub(crate) fn on_reply(&mut self, cx: &Context, key: Key, is_relayed: bool) {
+        if mutant!(IgnoresReplies) {
+            return;
+        }
         self.timers_mut(key).recent_reply_at = Some(cx.now.boot);
         if is_relayed {
             self.on_indirect_reply(cx, key, 1);

@@ -78,12 +78,13 @@ impl Verdicts {
     }
 
     /// The latest known incarnation of a name. It outlasts the member's record, so that the verdict
-    /// on an earlier incarnation does not return.
+    /// on an earlier incarnation does not return. After a rejoin, the record can be the older one.
     fn incarnation(&self, membership: &Membership, key: Key) -> Option<Incarnation> {
-        match membership.members.record(key) {
-            Some(record) => Some(record.identity.incarnation),
-            None => self.reported.get(key).map(|last| last.incarnation),
+        let recorded = membership.members.record(key).map(|record| record.identity.incarnation);
+        if mutant!(BelievesOldRecord) && recorded.is_some() {
+            return recorded;
         }
+        recorded.max(self.reported.get(key).map(|last| last.incarnation))
     }
 
     /// Forgets the estimate for a member, so that the next one is reported.
