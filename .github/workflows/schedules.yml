@@ -23,6 +23,4 @@ jobs:
       with:
         persist-credentials: false
     - run: rustup toolchain install "$RUSTUP_TOOLCHAIN" --profile minimal
-    - run: >-
-        cargo run --locked --release --manifest-path lab/Cargo.toml --bin simulate --
-        schedules --first $((10000000 + 10000 * GITHUB_RUN_NUMBER)) --seeds 10000 --judge-deadlines
+    - run: SIM_FIRST=$((100000000 + 10000 * GITHUB_RUN_NUMBER)) .ci/schedules 10000
