@@ -53,8 +53,9 @@ impl Peer {
     }
 
     /// The thresholds to try below its default, if its detector has one. They cost no traffic.
+    /// With 3, chitchat suspects healthy nodes all the time.
     pub(super) fn lower_thresholds(&self) -> &'static [u8] {
-        if self.name == "chitchat" { &[3, 4, 5, 6, 7] } else { &[] }
+        if self.name == "chitchat" { &[4, 5, 6] } else { &[] }
     }
 
     /// Why the project cannot run here, if it cannot.

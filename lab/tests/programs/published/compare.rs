@@ -101,7 +101,7 @@ impl Runs {
 
 /// Tuned chitchat with the lowest threshold below its default that made no false suspicion.
 fn fastest_chitchat(scenario: &str) -> Option<String> {
-    (3..=7)
+    (4..=6)
         .map(|threshold| format!("chitchat, tuned, threshold {threshold}"))
         .find(|system| Runs::of(scenario, system).total("accusations") == 0.0)
 }
