@@ -10,7 +10,7 @@ use anyhow::Context;
 use rand::rngs::SmallRng;
 use rand::{RngExt as _, SeedableRng as _};
 
-use crate::cost::bare_loop;
+use super::bare_loop;
 
 use super::{command, proc_fs};
 

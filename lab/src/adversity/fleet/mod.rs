@@ -6,6 +6,7 @@
 //! interpret them. All processes end with this one: they are told to do so (`--exit-with-parent`),
 //! and dropping the fleet kills them.
 
+mod bare_loop;
 mod build;
 mod cgroup;
 mod disk;

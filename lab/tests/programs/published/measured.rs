@@ -1,10 +1,9 @@
 //! The tables of `lab/MEASURED.md` and `benches/MEASURED.md`. The one on faults is in `faults`.
 
 use std::collections::BTreeMap;
-use std::fs;
 
 use crate::published::manual::{line, publish, table};
-use crate::published::raw::{Figures, figures, printed_table, results, rows, version_note};
+use crate::published::raw::{Figures, figures, printed_table, rows};
 
 const PAGE: &str = "lab/MEASURED.md";
 
@@ -89,21 +88,20 @@ fn zone() {
 
 #[test]
 fn large_clusters() {
-    let mut sizes: BTreeMap<u32, (String, Figures)> = BTreeMap::new();
+    let mut sizes: BTreeMap<u32, Figures> = BTreeMap::new();
     for path in ["scale/scale.csv", "scale/large.csv"] {
         for row in rows(path) {
-            let new = || (version_note(path, "scale/scale.csv"), Figures::default());
-            sizes.entry(row["nodes"].parse().unwrap()).or_insert_with(new).1.add(&row);
+            sizes.entry(row["nodes"].parse().unwrap()).or_default().add(&row);
         }
     }
-    let row = |(nodes, (note, run)): (u32, (String, Figures))| {
+    let row = |(nodes, run): (u32, Figures)| {
         let nodes = if nodes < 1_000 {
             nodes.to_string()
         } else {
             format!("{},{:03}", nodes / 1_000, nodes % 1_000)
         };
         Some(line([
-            nodes + &note,
+            nodes,
             format!(
                 "{:.1} kB/s, {:.0} datagrams/s",
                 run.most("bytes")? / 1e3,
@@ -120,38 +118,4 @@ fn large_clusters() {
         "time until all know a new node",
     ];
     publish(PAGE, "scale", &table(&names, sizes.into_iter().filter_map(row)));
-}
-
-/// The rows of the table on key/value state: their labels in the raw output, and in the manual.
-const STATE_ROWS: [(&str, &str); 7] = [
-    ("figure", "measurement"),
-    ("---", "---"),
-    ("a newcomer has 10 MB from 30 members", "time until a new node has 10 MB from 30 members"),
-    (
-        "the same at 5 % loss and 100 ms round trip",
-        "the same with 5 % loss and round trips of 100 ms",
-    ),
-    ("its peak memory for 10 MB", "peak memory of that new node"),
-    (
-        "a write reaches all of 100 nodes, 99th percentile",
-        "time until a write reaches all 100 nodes, 99th percentile",
-    ),
-    ("traffic of one of these nodes", "traffic of one of those 100 nodes"),
-];
-
-#[test]
-fn state() {
-    let summary = fs::read_to_string(results().join("state/summary.md")).unwrap();
-    let tables: Vec<_> =
-        summary.split("\n\n").map(|table| format!("{}\n", table.trim_end())).collect();
-    let [_requirements, figures] = tables.as_slice() else {
-        panic!("expected two tables:\n{summary}")
-    };
-    let published = |row: &str| {
-        let cells: Vec<&str> = row.split('|').map(str::trim).collect();
-        let &(_, label) = STATE_ROWS.iter().find(|(raw, _)| *raw == cells[1])?;
-        Some(line([label, cells[2], cells[4], cells[6]]))
-    };
-    let table: String = figures.lines().filter_map(published).collect();
-    publish(PAGE, "state-figures", &table);
 }

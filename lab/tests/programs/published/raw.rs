@@ -29,14 +29,6 @@ pub(crate) fn printed_table(path: &str) -> String {
     text.split_inclusive('\n').filter(|line| line.starts_with('|')).collect()
 }
 
-/// What a row from `path` adds to its label: its version, if that differs from the version of
-/// `usual`.
-pub(crate) fn version_note(path: &str, usual: &str) -> String {
-    let builds = rows("builds.csv");
-    let version = |path| &builds.iter().find(|build| build["path"] == path).unwrap()["version"];
-    if version(path) == version(usual) { String::new() } else { format!(" ({})", version(path)) }
-}
-
 /// The figures of each scenario and system in a `figures.csv`.
 pub(crate) fn figures(path: &str) -> BTreeMap<(String, String), Figures> {
     let mut runs = BTreeMap::<_, Figures>::new();

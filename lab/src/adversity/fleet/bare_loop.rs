@@ -22,7 +22,7 @@ const HEARTBEAT_LEN: usize = 46;
 /// # Errors
 ///
 /// The address cannot be bound. Datagrams that cannot be sent count as lost, as on a network.
-pub async fn exchange(own: SocketAddr, others: &[SocketAddr]) -> io::Result<Infallible> {
+pub(super) async fn exchange(own: SocketAddr, others: &[SocketAddr]) -> io::Result<Infallible> {
     let socket = UdpSocket::bind(own).await?;
     // Begins at a random moment of the interval, as nodes do.
     let phase = INTERVAL.mul_f64(rand::random());
