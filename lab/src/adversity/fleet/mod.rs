@@ -324,10 +324,9 @@ impl Fleet {
     /// Reports the exit of a node that was killed, from its host.
     pub(crate) fn notify_exit(&self, node: usize) -> anyhow::Result<()> {
         let gossipd = self.gossipd.clone().context("the nodes keep no exit files")?;
-        let words = self.network.enter(node).into_iter().map(OsString::from);
+        let mut notify = Command::new(gossipd);
         let output =
-            command(words.chain([gossipd.into(), "notify-exit".into(), self.data_of(node).into()]))
-                .output()?;
+            self.network.run_on(node, notify.arg("notify-exit").arg(self.data_of(node)))?;
         anyhow::ensure!(output.status.success(), "no exit notice was sent: {output:?}");
         Ok(())
     }

@@ -3,13 +3,12 @@
 
 use std::fs::File;
 use std::io::{BufReader, Seek as _};
-use std::os::fd::AsFd as _;
 
-use anyhow::{Context as _, anyhow};
+use anyhow::Context as _;
 use procfs::FromBufRead as _;
 use procfs::net::InterfaceDeviceStatus;
-use rustix::thread::{LinkNameSpaceType, move_into_link_name_space};
 
+use super::inside::inside;
 use crate::adversity::observe::Sent;
 
 /// The interface counters of the namespace that has the bridge.
@@ -23,16 +22,7 @@ pub(super) fn port(node: usize) -> String {
 
 impl Meter {
     pub(super) fn open(hub: &str) -> anyhow::Result<Self> {
-        let namespace = File::open(format!("/run/netns/{hub}"))
-            .with_context(|| format!("cannot open {hub}"))?;
-        // The file keeps showing the namespace in which it was opened, so only a short-lived thread
-        // has to enter it.
-        let opened = std::thread::spawn(move || {
-            move_into_link_name_space(namespace.as_fd(), Some(LinkNameSpaceType::Network))?;
-            File::open("/proc/thread-self/net/dev")
-        });
-        let file =
-            opened.join().map_err(|_| anyhow!("the thread that enters {hub} has panicked"))?;
+        let file = inside(hub, || File::open("/proc/thread-self/net/dev"));
         file.map(Self).with_context(|| format!("cannot open the interface counters of {hub}"))
     }
 

@@ -8,6 +8,7 @@
 
 mod emulator;
 mod hosts;
+mod inside;
 mod links;
 mod mac;
 mod meter;
@@ -18,6 +19,7 @@ pub(crate) use links::{Impairment, Links};
 pub(crate) use meter::Meter;
 
 use std::net::SocketAddr;
+use std::process::{Command, Output};
 use std::sync::atomic::{AtomicU16, Ordering};
 
 use emulator::Emulated;
@@ -128,6 +130,15 @@ impl Network {
     /// The command prefix that makes a command run on the host of a node.
     pub(crate) fn enter(&self, node: usize) -> Vec<String> {
         self.hosts().map_or(Vec::new(), |hosts| hosts.enter(node))
+    }
+
+    /// Runs a command on the host of a node. Unlike [`enter`](Self::enter), this adds no other
+    /// program, whose start would take milliseconds.
+    pub(crate) fn run_on(&self, node: usize, command: &mut Command) -> anyhow::Result<Output> {
+        match self.hosts() {
+            Some(hosts) => inside::inside(&hosts.name(node), || command.output()),
+            None => Ok(command.output()?),
+        }
     }
 
     /// Whether the kernel counts the traffic of each node separately.
