@@ -97,12 +97,18 @@ fn faults() {
     publish("lab/MEASURED.md", "faults", &table(&names, GROUPS.iter().filter_map(row)));
 }
 
-/// The manual says that all claims have held, and names these.
+/// The one claim that the manual reports as missed. It times the start of a process.
+fn is_reported_as_missed(row: &Row) -> bool {
+    row["scenario"] == "kill-notice" && row["claim"].contains("within 15 ms (median)")
+}
+
+/// The manual says that all other claims have held, and names these.
 #[test]
 fn every_claim_has_held() {
     let all = rows("faults/claims.csv.gz");
     for row in &all {
-        assert!(["holds", "not judged"].contains(&row["judgement"].as_str()), "{row:?}");
+        let has_held = ["holds", "not judged"].contains(&row["judgement"].as_str());
+        assert_eq!(has_held, !is_reported_as_missed(row), "{row:?}");
     }
     for words in
         ["declares a healthy node dead", "no two nodes hold a lease at once", "tokens only grow"]
