@@ -9,6 +9,7 @@ mod http;
 use std::io::{BufRead as _, BufReader};
 use std::net::TcpListener;
 use std::process::{Child, Command, Stdio};
+use std::sync::{Mutex, MutexGuard, PoisonError};
 use std::thread;
 use std::time::{Duration, Instant};
 
@@ -18,6 +19,10 @@ use serde_json::{Value, json};
 /// How long a page may take to show something, on a busy machine.
 const TIMEOUT: Duration = Duration::from_secs(30);
 const LOOK_EVERY: Duration = Duration::from_millis(50);
+
+/// A live page keeps a core busy, so several browsers would starve each other and the nodes that
+/// they show.
+static TURN: Mutex<()> = Mutex::new(());
 
 /// The key that moves the focus on.
 pub const TAB: char = '\u{e004}';
@@ -30,14 +35,16 @@ pub struct Browser {
     driver: Child,
     port: u16,
     session: String,
+    _turn: MutexGuard<'static, ()>,
 }
 
 impl Browser {
     /// Starts a browser. `None` if this machine has none: see [`skip::missing`].
     ///
-    /// It reaches 127.0.0.1 only.
+    /// It waits until this process has no other browser, and reaches 127.0.0.1 only.
     #[must_use]
     pub fn start() -> Option<Self> {
+        let turn = TURN.lock().unwrap_or_else(PoisonError::into_inner);
         // With `--port=0` and no IPv6, chromedriver does not say which port it has got.
         let unused = TcpListener::bind("127.0.0.1:0").and_then(|socket| socket.local_addr());
         let port = unused.expect("an unused port").port();
@@ -71,7 +78,7 @@ impl Browser {
         ];
         let wanted = json!({"capabilities": {"alwaysMatch": {"browserName": "chrome", "goog:chromeOptions": {"args": args},
             "goog:loggingPrefs": {"browser": "ALL"}}}});
-        let mut browser = Self { driver, port, session: String::new() };
+        let mut browser = Self { driver, port, session: String::new(), _turn: turn };
         let answer = http::call(port, "POST", "/session", &wanted);
         let Some(session) = answer["value"]["sessionId"].as_str() else {
             let error = &answer["value"]["message"];
@@ -175,9 +182,11 @@ impl Browser {
 
 impl Drop for Browser {
     fn drop(&mut self) {
-        if !thread::panicking() && !self.session.is_empty() {
-            // The driver takes the browser with it only if it is told.
-            self.call("DELETE", "", &Value::Null);
+        if !self.session.is_empty() {
+            // The driver takes the browser with it only if it is told. That may panic, and this
+            // thread may be panicking already.
+            let close = || self.call("DELETE", "", &Value::Null);
+            _ = thread::scope(|scope| scope.spawn(close).join());
         }
         _ = self.driver.kill();
         _ = self.driver.wait();
