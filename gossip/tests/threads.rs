@@ -79,11 +79,13 @@ async fn nothing_is_left_of_a_node_that_has_stopped() {
         // A grant is written to the disk. That must need no further thread, which the system might
         // refuse.
         drop(soon("a grant", node.acquire("db")).await.expect("granted"));
-        // The log has a thread only while it has lines to write.
-        until("the end of the log's thread", async || threads().len() <= 2).await;
-        let mut names = threads();
-        names.sort();
-        assert_eq!(names, ["gossip", "gossip-disk"]);
+        // The log has a thread whenever it has lines to write, which may be at any time.
+        until("the node's two threads, and no other", async || {
+            let mut names = threads();
+            names.sort();
+            names == ["gossip", "gossip-disk"]
+        })
+        .await;
         if !dropped {
             soon("the end", node.shutdown()).await;
         }
