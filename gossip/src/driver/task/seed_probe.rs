@@ -27,7 +27,7 @@ const PROBING_MEMBERS: usize = 8;
 /// backends, that is wrong for one node in 64.
 const CONFIRMING_PROBES: u32 = 6;
 /// With a longer heartbeat interval than this, confirming probes are rarer in proportion. Every
-/// healthy cluster sends them, and they would add a quarter to the economy profile's traffic.
+/// healthy cluster sends them, and they would take the economy profile above 1 kB/s.
 const USUAL_INTERVAL: Duration = Duration::from_millis(100);
 
 #[derive(Debug)]
