@@ -144,11 +144,12 @@ fn hides_processes(mounts: &str) -> bool {
 
 /// The descendants of this process, parents first, except those below a hidden one.
 pub(super) fn descendants() -> Vec<Pid> {
-    if lists_children() { walk(listed_children) } else { walk(scanned_children()) }
+    let own = getpid();
+    if lists_children() { walk(own, listed_children) } else { walk(own, scanned_children()) }
 }
 
-fn walk(children: impl Fn(i32) -> Vec<i32>) -> Vec<Pid> {
-    let mut found = children(getpid().as_raw_nonzero().get());
+fn walk(ancestor: Pid, children: impl Fn(i32) -> Vec<i32>) -> Vec<Pid> {
+    let mut found = children(ancestor.as_raw_nonzero().get());
     let mut seen: BTreeSet<_> = found.iter().copied().collect();
     let mut next = 0;
     while let Some(&pid) = found.get(next) {
@@ -158,7 +159,8 @@ fn walk(children: impl Fn(i32) -> Vec<i32>) -> Vec<Pid> {
     found.into_iter().filter_map(Pid::from_raw).collect()
 }
 
-/// The children of all threads of a process. It may end at any moment.
+/// The children of all threads of a process. It may end at any moment. If one of its threads ends
+/// meanwhile, the kernel can skip another, whose children are then left to the next round.
 fn listed_children(pid: i32) -> Vec<i32> {
     let threads = fs::read_dir(format!("/proc/{pid}/task")).into_iter().flatten().flatten();
     let lists: Vec<_> = threads
@@ -209,23 +211,24 @@ mod tests {
         assert!(!hides_processes(&[hiding, open, "proc /mnt proc rw,hidepid=2 0 0\n"].concat()));
     }
 
+    /// The search begins at a shell, because the threads of this process end with their tests.
     #[test]
     fn children_and_their_children_are_found_with_and_without_the_kernels_list() {
         let mut shell = Command::new("sh");
-        shell.args(["-c", "sleep 60 & echo $!; wait"]).stdout(std::process::Stdio::piped());
-        let mut shell = shell.spawn().expect("there is a shell");
+        shell.args(["-c", "sh -c 'sleep 60 & echo $$ $!; wait' & wait"]);
+        let mut shell = shell.stdout(std::process::Stdio::piped()).spawn().expect("a shell");
         let mut line = String::new();
         let output = shell.stdout.take().expect("piped");
         io::BufRead::read_line(&mut io::BufReader::new(output), &mut line)
-            .expect("it prints the id");
-        let sleeper = line.trim().parse().ok().and_then(Pid::from_raw).expect("a process");
-        for found in [descendants(), walk(scanned_children())] {
-            assert!(
-                found.contains(&sleeper) && found.contains(&Pid::from_child(&shell)),
-                "{found:?}"
-            );
+            .expect("it prints the ids");
+        let pid = |text: &str| text.parse().ok().and_then(Pid::from_raw).expect("a process");
+        let (child, sleeper) = line.trim().split_once(' ').expect("two ids");
+        let (ancestor, expected) = (Pid::from_child(&shell), [pid(child), pid(sleeper)]);
+        assert_eq!(walk(ancestor, scanned_children()), expected);
+        if lists_children() {
+            assert_eq!(walk(ancestor, listed_children), expected);
         }
-        kill_process(sleeper, Signal::KILL).expect("it still sleeps");
+        kill_process(pid(sleeper), Signal::KILL).expect("it still sleeps");
         shell.wait().expect("it ends");
     }
 }
