@@ -6,7 +6,6 @@ use std::fs;
 use std::net::{IpAddr, Ipv4Addr};
 use std::path::PathBuf;
 use std::process::Command;
-use std::sync::atomic::{AtomicU8, Ordering};
 
 use fleet::netns::{Bridge, ip, set_address};
 
@@ -14,8 +13,7 @@ use fleet::netns::{Bridge, ip, set_address};
 pub(crate) struct Net {
     /// What the names of the namespaces begin with, if there are any.
     prefix: Option<String>,
-    /// The first bytes of all addresses.
-    part: [u8; 3],
+    /// How many addresses have been given out.
     last: u8,
     /// The addresses behind each name.
     names: BTreeMap<String, Vec<IpAddr>>,
@@ -28,11 +26,7 @@ fn add_namespace(name: &str) {
 impl Net {
     /// Addresses of loopback that no other test has.
     pub(crate) fn loopback() -> Self {
-        /// How many tests of this process have asked. Each gets 64 addresses.
-        static TESTS: AtomicU8 = AtomicU8::new(0);
-        let [.., high, low] = std::process::id().to_be_bytes();
-        let last = 64 * TESTS.fetch_add(1, Ordering::Relaxed);
-        Self { prefix: None, part: [127, high.max(1), low], last, names: BTreeMap::new() }
+        Self { prefix: None, last: 0, names: BTreeMap::new() }
     }
 
     /// Network namespaces around a bridge. Needs root.
@@ -41,14 +35,16 @@ impl Net {
         let switch = format!("{prefix}-sw");
         add_namespace(&switch);
         Bridge { namespace: Some(&switch) }.create().unwrap();
-        Self { prefix: Some(prefix), part: [10, 77, 1], last: 0, names: BTreeMap::new() }
+        Self { prefix: Some(prefix), last: 0, names: BTreeMap::new() }
     }
 
     /// Gives a pod an unused address, and makes these names resolve to it. Its old one is gone.
     pub(crate) fn place(&mut self, pod: &str, old: Option<IpAddr>, names: &[String]) -> IpAddr {
         self.last += 1;
-        let [a, b, c] = self.part;
-        let addr = IpAddr::from(Ipv4Addr::new(a, b, c, self.last));
+        let addr = IpAddr::from(match self.prefix {
+            Some(_) => Ipv4Addr::new(10, 77, 1, self.last),
+            None => servers::loopback(),
+        });
         for name in names {
             let addrs = self.names.entry(name.clone()).or_default();
             addrs.retain(|addr| Some(*addr) != old);

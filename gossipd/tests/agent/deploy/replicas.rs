@@ -95,7 +95,10 @@ fn two_crashes_of_the_leader_in_a_row_do_not_cost_the_grace_period() -> Outcome 
     let ports = ["7001", "7002", "7003"];
     let mut replicas = ports.map(start);
     let has_three_voters = |port| dir.path().join(port).join("three-voters").exists();
-    eventually("three voters", || ports.into_iter().all(has_three_voters));
+    eventually("three voters", || {
+        assert!(!replicas.iter_mut().any(Process::has_ended), "a replica has ended");
+        ports.into_iter().all(has_three_voters)
+    });
     eventually("a leader", || !leaders(dir.path()).is_empty());
 
     for crash in 1..=2 {
