@@ -4,7 +4,8 @@
 //! across restarts.
 
 use std::fs;
-use std::path::PathBuf;
+use std::path::{Path, PathBuf};
+use std::sync::mpsc;
 use std::time::Duration;
 
 use gossip::error::Stopped;
@@ -58,21 +59,39 @@ impl Joining {
 async fn update_marker(node: Node, marker: PathBuf) {
     let update = async {
         node.ready().await?;
+        // The disk may hang, so one thread makes the changes, in their order.
+        let (has_joined, changes) = mpsc::channel();
+        _ = std::thread::Builder::new().spawn(move || write_marker(&marker, changes));
         let mut members = node.watch();
         if members.next().await?.len() < 2 {
-            set_marker(marker.clone(), false);
+            _ = has_joined.send(false);
             while members.next().await?.len() < 2 {}
         }
-        set_marker(marker, true);
+        _ = has_joined.send(true);
         Ok::<_, Stopped>(())
     };
     // It fails only if the node has stopped.
     _ = update.await;
 }
 
-/// This has a thread of its own, because the disk may hang. If it fails, the next agent only
-/// answers sooner or later than it should.
-fn set_marker(path: PathBuf, exists: bool) {
-    let write = move || if exists { fs::write(path, "") } else { fs::remove_file(path) };
-    _ = std::thread::Builder::new().spawn(write);
+/// If this fails, the next agent only answers sooner or later than it should.
+fn write_marker(path: &Path, changes: impl IntoIterator<Item = bool>) {
+    for has_joined in changes {
+        _ = if has_joined { fs::write(path, "") } else { fs::remove_file(path) };
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn the_last_change_decides_whether_the_marker_exists() {
+        let dir = tempfile::tempdir().expect("a directory");
+        let marker = dir.path().join("joined");
+        write_marker(&marker, [false, true]);
+        assert!(marker.exists());
+        write_marker(&marker, [false]);
+        assert!(!marker.exists());
+    }
 }
