@@ -38,17 +38,17 @@ pub(crate) fn show(nodes: &mut Nodes, port: u16) -> anyhow::Result<()> {
     let server = Server::open(port)?;
     // The page is served even if standard output is closed.
     _ = writeln!(io::stdout(), "open {} in a browser; Ctrl-C ends the cluster", server.address());
-    run(nodes, &server)
+    run(nodes, &server, || false)
 }
 
-/// Starts the nodes, and shows them until the time limit.
-fn run(nodes: &mut Nodes, server: &Server) -> anyhow::Result<()> {
+/// Starts the nodes, and shows them until the time limit, or until `is_over`.
+fn run(nodes: &mut Nodes, server: &Server, is_over: impl Fn() -> bool) -> anyhow::Result<()> {
     for index in 0..nodes.len() {
         nodes.start(index)?;
     }
     let mut watched = Watched::new(nodes.plan())?;
     let (mut ask_at, mut chart_at) = (Instant::now(), Instant::now());
-    loop {
+    while !is_over() {
         while let Some(order) = server.next_order() {
             watched.obey(nodes, order);
             ask_at = ask_at.min(Instant::now() + QUERY_AFTER_EVENT);
@@ -114,4 +114,5 @@ fn run(nodes: &mut Nodes, server: &Server) -> anyhow::Result<()> {
             }
         }
     }
+    Ok(())
 }

@@ -2,8 +2,9 @@
 //! phone and with a hostile member.
 #![allow(clippy::unwrap_used, clippy::expect_used, reason = "helpers of tests are tests")]
 
-use std::sync::mpsc;
-use std::thread;
+use std::sync::atomic::{AtomicBool, Ordering};
+use std::sync::{Arc, mpsc};
+use std::thread::{self, JoinHandle};
 use std::time::Duration;
 
 use browser::{Browser, ENTER, TAB};
@@ -21,11 +22,27 @@ const READING: &str = "document.getElementById('reading')?.textContent";
 const OUTPUT: &str = "document.querySelector('#controls output').textContent";
 const FOCUS: &str = "document.activeElement.getAttribute('aria-label')";
 
-/// Shows a cluster until this test ends, and returns the address of the page.
-fn show(count: usize) -> String {
+/// A cluster that runs until this is dropped.
+struct Shown {
+    is_over: Arc<AtomicBool>,
+    thread: Option<JoinHandle<anyhow::Result<()>>>,
+}
+
+impl Drop for Shown {
+    fn drop(&mut self) {
+        self.is_over.store(true, Ordering::Relaxed);
+        _ = self.thread.take().map(JoinHandle::join);
+    }
+}
+
+/// Starts a cluster, and opens its page.
+#[must_use]
+fn show(browser: &Browser, count: usize) -> Shown {
     let (tell, told) = mpsc::channel();
+    let is_over = Arc::new(AtomicBool::new(false));
+    let flag = Arc::clone(&is_over);
     // Its nodes end with this thread.
-    thread::spawn(move || {
+    let thread = thread::spawn(move || {
         let plan =
             Plan { count, interval: Duration::from_millis(100), threshold: 5.0, opinions: true };
         let nodes = Nodes::new(plan, None);
@@ -33,9 +50,11 @@ fn show(count: usize) -> String {
         let node = fleet::programs_dir().unwrap().join("examples/node");
         let server = Server::open(0).unwrap();
         tell.send(server.address()).unwrap();
-        super::run(&mut nodes.unwrap().of_program(node), &server)
+        super::run(&mut nodes.unwrap().of_program(node), &server, || flag.load(Ordering::Relaxed))
     });
-    told.recv().unwrap()
+    let shown = Shown { is_over, thread: Some(thread) };
+    browser.open(&told.recv().unwrap());
+    shown
 }
 
 /// Sets a slider or a list, as the user would.
@@ -68,7 +87,7 @@ fn close_up_heights(browser: &Browser) -> Vec<f64> {
 fn the_charts_show_the_level_of_a_silent_node_rise() {
     let Some(browser) = Browser::start() else { return };
     browser.resize(1400, 900);
-    browser.open(&show(5));
+    let _cluster = show(&browser, 5);
     browser.wait_until(&format!("{HEADLINE}.startsWith('All 5 members are healthy')"));
     browser.wait_until(&format!("{READING}?.startsWith('n1 trusts n5. The timeout is')"));
 
@@ -106,7 +125,6 @@ fn the_charts_show_the_level_of_a_silent_node_rise() {
 
     the_close_up_keeps_the_silence_in_which_trust_ended(&browser);
     the_level_reaches_the_threshold_if_no_verdict_comes_first(&browser);
-    assert_eq!(browser.complaints(), [""; 0]);
 }
 
 fn text(browser: &Browser, selector: &str) -> String {
@@ -122,10 +140,11 @@ fn click(browser: &Browser, label: &str) {
 fn the_late_write_of_a_paused_holder_is_rejected() {
     let Some(browser) = Browser::start() else { return };
     browser.resize(1400, 900);
-    browser.open(&show(5));
+    let _cluster = show(&browser, 5);
     let writes = "[...document.querySelectorAll('#writes li')].map(item => item.textContent)";
     browser.wait_until(&format!(
-        "{HEADLINE}.startsWith('All 5 members are healthy') && {writes}.length"
+        "{HEADLINE}.startsWith('All 5 members are healthy') && {writes}.length && \
+         document.querySelector('#holder b')"
     ));
     let holder = text(&browser, "#holder b");
     let waiting = text(&browser, "#waiting");
@@ -156,7 +175,7 @@ fn the_late_write_of_a_paused_holder_is_rejected() {
 #[test]
 fn the_view_stays_with_a_witness_and_the_buttons_work_without_a_running_node() {
     let Some(browser) = Browser::start() else { return };
-    browser.open(&show(3));
+    let _cluster = show(&browser, 3);
     let is_healthy = format!("{HEADLINE}.startsWith('All 3 members are healthy')");
     browser.wait_until(&is_healthy);
     set(&browser, "see", "n1");
@@ -176,6 +195,7 @@ fn the_view_stays_with_a_witness_and_the_buttons_work_without_a_running_node() {
         "document.querySelector('#controls [aria-pressed=true]')?.textContent === 'partition'",
     );
     browser.wait_until(&format!("{OUTPUT}.includes('in quorum: n1, n2.')"));
+    browser.wait_until("['n1', 'n2'].includes(document.querySelector('#holder b')?.textContent)");
 
     click(&browser, "kill n1");
     browser.wait_until(&format!("{OUTPUT}.includes('in quorum: none.')"));
@@ -192,7 +212,7 @@ fn the_view_stays_with_a_witness_and_the_buttons_work_without_a_running_node() {
 
 /// One of two nodes is no majority, so it keeps observing the other however late it is scheduled.
 fn the_level_reaches_the_threshold_if_no_verdict_comes_first(browser: &Browser) {
-    browser.open(&show(2));
+    let _cluster = show(browser, 2);
     browser.wait_until(&format!("{READING}?.startsWith('n1 trusts n2')"));
     set(browser, "target", "n1");
     browser.wait_until(&format!("{READING}.startsWith('n2 trusts n1')"));
@@ -200,6 +220,8 @@ fn the_level_reaches_the_threshold_if_no_verdict_comes_first(browser: &Browser) 
     browser.wait_until(&format!("/^n2 (suspects|is unsure of) n1/.test({READING})"));
     let heights = close_up_heights(browser);
     assert!(heights.iter().any(|height| *height >= 0.99), "{heights:?}");
+    // Once the cluster has ended, the page would complain about its connection.
+    assert_eq!(browser.complaints(), [""; 0]);
 }
 
 /// Gives the page fixed samples in place of the cluster's.
@@ -254,7 +276,7 @@ fn the_close_up_keeps_the_silence_in_which_trust_ended(browser: &Browser) {
 async fn the_page_needs_no_token_and_text_stays_text() {
     let Some(browser) = Browser::start() else { return };
     browser.resize(1400, 900);
-    browser.open(&show(5));
+    let _cluster = show(&browser, 5);
     browser.wait_until(&format!("{HEADLINE}.startsWith('All 5 members are healthy')"));
 
     let seed = browser
@@ -315,14 +337,14 @@ fn a_node_that_does_not_start_is_an_error() {
         Plan { count: 2, interval: Duration::from_millis(100), threshold: 0.0, opinions: true };
     let node = fleet::programs_dir().unwrap().join("examples/node");
     let mut nodes = Nodes::new(plan, Some(Duration::from_mins(1))).unwrap().of_program(node);
-    let error = super::run(&mut nodes, &Server::open(0).unwrap()).unwrap_err().to_string();
+    let error = super::run(&mut nodes, &Server::open(0).unwrap(), || false).unwrap_err().to_string();
     assert!(error.contains("did not start") && error.contains("threshold"), "{error}");
 }
 
 #[test]
 fn a_restarted_holder_is_shown_as_ended() {
     let Some(browser) = Browser::start() else { return };
-    browser.open(&show(3));
+    let _cluster = show(&browser, 3);
     browser.wait_until(&format!(
         "{HEADLINE}.startsWith('All 3 members are healthy') && document.querySelector('#holder b')"
     ));
@@ -342,7 +364,7 @@ fn a_restarted_holder_is_shown_as_ended() {
 #[test]
 fn a_partition_is_shown_as_the_nodes_report_it() {
     let Some(browser) = Browser::start() else { return };
-    browser.open(&show(5));
+    let _cluster = show(&browser, 5);
     let is_healthy = format!("{HEADLINE}.startsWith('All 5 members are healthy')");
     browser.wait_until(&is_healthy);
     // This leaves the death of an incarnation of n1 in the view that n5 stores.
@@ -381,7 +403,7 @@ fn no_button_moves_and_no_holder_remains_while_all_nodes_are_killed() {
     let Some(browser) = Browser::start() else { return };
     for width in [1280, 400] {
         browser.resize(width, 720);
-        browser.open(&show(5));
+        let _cluster = show(&browser, 5);
         browser.wait_until(&format!(
             "{HEADLINE}.startsWith('All 5 members are healthy') && \
              document.querySelector('#holder b') && \
