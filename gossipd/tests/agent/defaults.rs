@@ -126,6 +126,11 @@ fn a_handover_keeps_readiness_and_a_drain_and_another_start_does_not() {
     agent.ask(&["set-ready", "true"]);
     agent.ask(&["drain"]);
     assert_eq!(hand_over(&mut agent), (true, true));
+    // The agent stores in the background what it has inherited.
+    let file = agent.dir().join("data/metadata.json");
+    eventually("the drain is stored", || {
+        fs::read_to_string(&file).is_ok_and(|text| text.contains("gossip.draining"))
+    });
     agent.restart("n1", &["--not-ready"]);
     assert_eq!(agent.get("/v1/self")["not_ready"], true);
 

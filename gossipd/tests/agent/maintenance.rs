@@ -51,6 +51,8 @@ fn a_drain_names_the_leases_that_the_host_holds_or_waits_for() {
     eventually("n1 holds it", || n1.get("/v1/leases")["leases"][0]["held_here"] == true);
     let _waiter = hold(&n2);
     eventually("n2 waits", || n2.get("/v1/leases")["awaited_here"][0] == "db");
+    // Until it counts all voters, a drain warns that leases would expire.
+    n3.ask(&["wait", "voters", "--timeout", "60s"]);
     let [holds, waits, neither] = [&n1, &n2, &n3].map(|agent| explanation(agent, &["drain"]));
     assert!(holds.contains("still holds the lease") && !holds.contains("waits"), "{holds}");
     assert!(waits.contains("waits for the lease") && !waits.contains("holds"), "{waits}");

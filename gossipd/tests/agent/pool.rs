@@ -173,6 +173,7 @@ fn an_agent_leaves_the_pools_before_it_waits_for_its_holders_and_does_not_store_
     let mut held = n2.connect();
     held.write_all(b"POST /v1/leases/job?id=x HTTP/1.1\r\nHost: localhost\r\n\r\n")
         .expect("the agent reads");
+    eventually("n2 holds it", || n2.get("/v1/leases")["leases"][0]["held_here"] == true);
     eventually("the grant", || n1.run(&["holder", "job"]).status.success());
     eventually("it is in the pool", || names(&n1.json(&["pool"])) == ["n1", "n2"]);
     n2.status("POST", "/v1/leave");

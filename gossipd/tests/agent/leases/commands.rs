@@ -67,7 +67,7 @@ async fn programs_of_one_host_take_turns_and_give_a_lease_back_when_asked() {
     if !skip::kernel::has_subreapers() {
         return;
     }
-    let agent = Agent::only_voter("1s").await;
+    let agent = Agent::only_voter("30s").await;
     let (first, second) = (agent.dir().join("first"), agent.dir().join("second"));
     let holds = |file: &Path| {
         let script = r#"trap 'sleep 0.3; echo ended >> "$0"; exit' TERM; echo "$GOSSIP_TOKEN" > "$0"; while :; do sleep 0.05; done"#;
@@ -188,7 +188,7 @@ async fn signals_reach_the_command_unless_they_were_ignored_from_the_start() {
     if !env_sets_signals() {
         return;
     }
-    let agent = Agent::only_voter("1s").await;
+    let agent = Agent::only_voter("30s").await;
     let file = agent.dir().join("file");
     let script = r#"trap 'echo reload >> "$0"' HUP; trap 'echo bye >> "$0"; exit 5' TERM; echo up > "$0"; while :; do sleep 0.05; done"#;
     // The tests themselves may run under nohup.

@@ -196,7 +196,7 @@ async fn a_script_without_an_interpreter_line_is_run_by_the_shell() {
     if !skip::kernel::has_subreapers() {
         return;
     }
-    let agent = Agent::only_voter("1s").await;
+    let agent = Agent::only_voter("30s").await;
     let script = agent.dir().join("script");
     run(Command::new("sh").args(["-c", r#"echo 'exit $1' > "$0"; chmod +x "$0""#]).arg(&script));
     for mut command in [wrap(), agent.lease(&["hold", "a", "--"])] {

@@ -1,10 +1,9 @@
 //! A holder that has restarted before the voters could free its lease.
 
-use std::io::Write as _;
-
 use browser::Browser;
 
 use crate::agents::{Agent, eventually, lines_of};
+use crate::leases::http::ask;
 use crate::process::Process;
 
 /// Returns `n1`, which held `db` before its restart, `n2` and the voter. The lease is so long that
@@ -13,9 +12,9 @@ fn restart_the_holder<T>(before: impl FnOnce(&Agent) -> T) -> ([Agent; 3], T) {
     let voter = Agent::start("voter", None, &["--voters", "voter", "--lease-length", "5m"]);
     let mut n1 = Agent::start("n1", Some(&voter), &[]);
     let n2 = Agent::start("n2", Some(&voter), &["--http", "127.0.0.1:0"]);
-    let mut connection = n1.connect();
-    let request = b"POST /v1/leases/db HTTP/1.1\r\nHost: localhost\r\n\r\n";
-    connection.write_all(request).expect("it reads");
+    // Once the agent has answered, its exit no longer frees the lease.
+    let (status, _held) = ask(&n1.socket, "POST /v1/leases/db");
+    assert_eq!(status, 200);
     n2.ask(&["wait", "quorum", "--timeout", "60s"]);
     eventually("the grant", || n2.run(&["holder", "db"]).status.success());
     let prepared = before(&n2);

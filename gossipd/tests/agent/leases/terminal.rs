@@ -39,7 +39,7 @@ async fn a_command_reads_from_its_terminal_and_is_interrupted_once() {
     if !has_tools() {
         return;
     }
-    let agent = Agent::only_voter("1s").await;
+    let agent = Agent::only_voter("30s").await;
     // The tests themselves may run with SIGINT ignored.
     let mut command = Command::new("env");
     command.args([
