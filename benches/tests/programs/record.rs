@@ -210,7 +210,8 @@ fn a_listener_ends_when_it_has_enough_or_is_told_to() {
 fn a_sender_knows_if_nobody_listens() {
     let (listener, closed) = (loopback(), loopback());
     let (open, free) = (listener.local_addr().unwrap(), closed.local_addr().unwrap());
-    drop(closed);
+    // A connected socket refuses all others, and keeps its port from other tests.
+    closed.connect(open).unwrap();
     let probe = loopback();
     probe.connect(free).unwrap();
     if (0..1_000).all(|_| probe.send(&[0]).is_ok()) {

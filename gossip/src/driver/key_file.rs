@@ -73,9 +73,13 @@ impl KeyFile {
 
     /// Reads the file until it no longer changes.
     fn settled(&self) -> Result<Text, KeyFileError> {
+        self.settled_across(|| thread::sleep(SETTLE_TIME))
+    }
+
+    fn settled_across(&self, wait: impl Fn()) -> Result<Text, KeyFileError> {
         let mut text = self.text();
         for _ in 0..SETTLE_ATTEMPTS_MAX {
-            thread::sleep(SETTLE_TIME);
+            wait();
             let again = self.text();
             if matches!((&text, &again), (Ok(before), Ok(after)) if before == after) {
                 return again;
@@ -293,13 +297,8 @@ mod tests {
         let dir = tempfile::tempdir().expect("a directory");
         let keys = file(&dir, false);
         fs::write(&keys.path, KEY).expect("writable");
-        let path = keys.path.clone();
-        let writer = thread::spawn(move || {
-            thread::sleep(SETTLE_TIME / 2);
-            fs::write(path, format!("{KEY}plain")).expect("writable");
-        });
-        let text = keys.settled().expect("readable");
-        writer.join().expect("written");
+        let finish = || fs::write(&keys.path, format!("{KEY}plain")).expect("writable");
+        let text = keys.settled_across(finish).expect("readable");
         assert!(text.ends_with(b"plain"));
     }
 

@@ -142,9 +142,9 @@ fn flood(to: SocketAddr, per_second: f64, length: Duration) -> anyhow::Result<()
     rng.fill(&mut garbage[..]);
     let begun = Instant::now();
     let mut sent = 0.0;
-    // Look at the clock only once for both purposes. So the number of datagrams due never exceeds
-    // what the duration allows, however long the thread is held up in between.
-    while let Some(elapsed) = Some(begun.elapsed()).filter(|elapsed| *elapsed < length) {
+    loop {
+        // A thread that was held up still sends what was due at the end, but no more.
+        let elapsed = begun.elapsed().min(length);
         let due = PORTION_MAX.min(elapsed.as_secs_f64() * per_second - sent);
         for _ in 0..due as u32 {
             let (start, end) =
@@ -152,11 +152,13 @@ fn flood(to: SocketAddr, per_second: f64, length: Duration) -> anyhow::Result<()
             _ = socket.send_to(&garbage[start.min(end - 1)..end], to);
         }
         sent += due.floor();
+        if elapsed == length {
+            return Ok(());
+        }
         if due < PORTION_MAX {
             std::thread::sleep(PORTION);
         }
     }
-    Ok(())
 }
 
 #[cfg(test)]

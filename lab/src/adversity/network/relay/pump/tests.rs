@@ -20,7 +20,7 @@ impl Bench {
         let (nodes, ends): (Vec<_>, Vec<_>) =
             (0..count).map(|_| UnixDatagram::pair().unwrap()).unzip();
         for (node, end) in nodes.iter().zip(&ends) {
-            node.set_read_timeout(Some(Duration::from_millis(300))).unwrap();
+            node.set_read_timeout(Some(Duration::from_secs(30))).unwrap();
             end.set_nonblocking(true).unwrap();
         }
         let wanted = Arc::new(Wanted::new(Links::fine(count)));
@@ -55,12 +55,16 @@ fn frame(to: usize, text: &str) -> Vec<u8> {
 fn frames_go_where_they_are_addressed_and_links_break_and_mend_while_it_runs() {
     let bench = Bench::new(3);
     bench.send(0, 1, "a");
+    assert_eq!(bench.heard(1), Some("a".into()));
     bench.send(2, 0, "b");
-    assert_eq!((bench.heard(1), bench.heard(0)), (Some("a".into()), Some("b".into())));
+    assert_eq!(bench.heard(0), Some("b".into()));
     bench.wanted.set(Links::fine(3).one_way(0, 1, Impairment::Cut));
+    // If it were not lost, it would arrive before the frame on the restored link.
     bench.send(0, 1, "lost");
+    bench.send(0, 2, "after");
+    assert_eq!(bench.heard(2), Some("after".into()));
     bench.send(1, 0, "back");
-    assert_eq!((bench.heard(1), bench.heard(0)), (None, Some("back".into())));
+    assert_eq!(bench.heard(0), Some("back".into()));
     bench.wanted.set(Links::fine(3));
     // One frame is for a node that does not exist, and one is too short for an address.
     bench.send(0, 7, "nobody");
