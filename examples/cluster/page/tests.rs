@@ -337,7 +337,8 @@ fn a_node_that_does_not_start_is_an_error() {
         Plan { count: 2, interval: Duration::from_millis(100), threshold: 0.0, opinions: true };
     let node = fleet::programs_dir().unwrap().join("examples/node");
     let mut nodes = Nodes::new(plan, Some(Duration::from_mins(1))).unwrap().of_program(node);
-    let error = super::run(&mut nodes, &Server::open(0).unwrap(), || false).unwrap_err().to_string();
+    let error =
+        super::run(&mut nodes, &Server::open(0).unwrap(), || false).unwrap_err().to_string();
     assert!(error.contains("did not start") && error.contains("threshold"), "{error}");
 }
 
