@@ -19,7 +19,7 @@ const FILES: [&str; 10] = [
     "compare/pauses/figures.csv",
     "compare/loss/figures.csv",
 ];
-const REPEATS: usize = 5;
+const REPEATS: usize = 3;
 const LOAD_MAX: f64 = 2.0;
 const SYSTEMS: [&str; 5] =
     ["gossip", "chitchat, tuned", "foca, tuned", "memberlist, tuned", "serf, local"];
