@@ -30,6 +30,8 @@ pub(crate) struct OwnAddress {
     /// Whether the driver checks claims, and the latest one that waits for it.
     defers_claims: bool,
     claim: Option<Claim>,
+    /// Which of the members' other IP addresses was asked last for an observation.
+    last_asked: Option<usize>,
 }
 
 /// A peer's statement that it sees this node at a seed's address, which may be a load balancer's.
@@ -87,7 +89,14 @@ impl OwnAddress {
     /// The node learns its address if `addr` is unspecified.
     pub(crate) fn new(addr: SocketAddr) -> Self {
         let learnt = addr.ip().is_unspecified();
-        Self { learnt, basis: None, observations: Vec::new(), defers_claims: false, claim: None }
+        Self {
+            learnt,
+            basis: None,
+            observations: Vec::new(),
+            defers_claims: false,
+            claim: None,
+            last_asked: None,
+        }
     }
 
     #[cfg(feature = "tokio")]
@@ -115,6 +124,13 @@ impl OwnAddress {
     /// Whether the address is learnt, and no other host has observed it yet.
     pub(crate) fn is_unconfirmed(&self) -> bool {
         self.learnt && self.basis.is_none_or(|basis| basis.scope < Scope::OtherHost)
+    }
+
+    /// Which of `count` IP addresses to ask next for an observation: at first a `random` one, and
+    /// then each in turn, because some may belong to this node's own host.
+    pub(crate) fn next_to_ask(&mut self, count: usize, random: impl FnOnce() -> usize) -> usize {
+        let next = self.last_asked.map_or_else(random, |last| (last + 1) % count);
+        *self.last_asked.insert(next)
     }
 
     /// Treats the address as learnt although it is specified, so that it follows the peers'

@@ -106,8 +106,9 @@ impl Node {
         }
         let members: Vec<_> = by_ip.into_values().collect();
         if !members.is_empty() {
-            let member = members[self.cx.rng.below(members.len())];
-            self.seeds.contact_member(&mut self.cx, &self.membership, member);
+            let next =
+                self.own_address.next_to_ask(members.len(), || self.cx.rng.below(members.len()));
+            self.seeds.contact_member(&mut self.cx, &self.membership, members[next]);
         }
     }
 
