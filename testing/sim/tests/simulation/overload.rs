@@ -307,11 +307,17 @@ fn a_hundred_nodes_behind_rate_limiters_do_not_keep_relapsing() {
     }
 }
 
-/// The cluster is calm only when the voters have probed the members of the other side.
+/// The cluster is calm only when the voters have probed the members of the other side. That took
+/// 16 s in every run when the sweep had no budget of its own. About one run in seven takes over 10 s
+/// for other reasons, so a single run says little.
 #[test]
 #[ignore = "slow: .ci/slow runs it"]
 fn overloaded_voters_sweep_a_hundred_members_in_seconds() {
-    let cluster = IdleCluster::new(Shape { nodes: 100, voters: 3, economy: false, seed: 1 });
-    let recovery = cluster.recovery(Bottleneck::Packets, 3.0, Trigger::Partition);
-    assert!(recovery.periods.is_some_and(|periods| periods <= 10), "{recovery}");
+    let mut seconds = 0;
+    for seed in 1..=10 {
+        let cluster = IdleCluster::new(Shape { nodes: 100, voters: 3, economy: false, seed });
+        let recovery = cluster.recovery(Bottleneck::Packets, 3.0, Trigger::Partition);
+        seconds += recovery.periods.unwrap_or_else(|| panic!("{recovery}"));
+    }
+    assert!(seconds <= 10 * 10, "{seconds} s in 10 runs");
 }
