@@ -214,11 +214,12 @@ fn lost_leases(nodes: usize, bottleneck: Bottleneck, trigger: Trigger, runs: u64
 }
 
 /// If the nodes notice lost heartbeats two intervals later, a sixth of the runs lose the lease.
+/// That is close to the bound of a tenth, so it takes many runs to tell them apart.
 #[test]
 #[ignore = "slow: .ci/slow runs it"]
 fn a_partition_behind_tight_rate_limiters_seldom_costs_the_lease() {
-    let lost = lost_leases(50, Bottleneck::Packets, Trigger::Partition, 40);
-    assert!(lost.len() <= 4, "seeds {lost:?}");
+    let lost = lost_leases(50, Bottleneck::Packets, Trigger::Partition, 120);
+    assert!(lost.len() <= 12, "seeds {lost:?}");
 }
 
 /// If a full queue did not bring the alarm forward, two runs in five would lose the lease.
