@@ -124,6 +124,17 @@ fn the_hold_time_lets_in_no_member_that_was_kept_out() {
 }
 
 #[test]
+fn the_limit_of_half_lets_in_no_suspected_member() {
+    let mut tracker = pair(Filter::default());
+    let partial = |name| with(member(name), Metadata::CONNECTED, "partially");
+    tracker.update(100 * MS, [member("a"), member("b"), partial("c")]);
+    tracker.update(200 * MS, [member("a"), member("b"), suspected(partial("c"))]);
+    assert_eq!(names(tracker.snapshot()), "a b");
+    tracker.update(300 * MS, [member("a"), partial("b"), suspected(partial("c"))]);
+    assert_eq!((names(tracker.snapshot()), tracker.poll_timeout()), ("a".into(), None));
+}
+
+#[test]
 fn a_member_that_is_gone_or_wants_no_work_is_removed_at_once() {
     let epoch = Epoch::FIRST;
     let status = |status| {

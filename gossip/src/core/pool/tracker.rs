@@ -7,7 +7,6 @@ use super::hold::{HOLD_DEFAULT, hold_time};
 use super::{Filter, Peer, Snapshot};
 use crate::core::node::Node;
 use crate::core::node::member::Candidate;
-use crate::core::types::exclusion::Exclusion;
 use crate::{Member, NodeId, Status};
 
 /// A pool as a state machine without I/O, for programs that drive a
@@ -138,13 +137,27 @@ impl Tracker {
             (listed || entry.inherited) && entry.deadline.is_none_or(|deadline| now < deadline)
         });
         changed |= self.entries.len() != before;
-        self.find_deadline();
         // Building a snapshot hashes every name, so the old one is kept if nothing has changed.
         if changed {
-            let peers = self.entries.values().map(|entry| entry.peer.clone()).collect();
-            self.snapshot = Snapshot::with_exclusions(peers, self.hold, Some(&self.local));
+            self.snapshot = self.next_snapshot();
         }
+        self.find_deadline();
         changed
+    }
+
+    /// The hold time only keeps members in. So this drops a suspected member that was kept out, if
+    /// it has stopped asking for that or the limit of half would let it in.
+    fn next_snapshot(&mut self) -> Snapshot {
+        loop {
+            let peers = self.entries.values().map(|entry| entry.peer.clone()).collect();
+            let next = Snapshot::with_exclusions(peers, self.hold, Some(&self.local));
+            let enters = |id: &NodeId| next.get(id).is_some() && self.snapshot.get(id).is_none();
+            let before = self.entries.len();
+            self.entries.retain(|id, entry| !(entry.peer.is_suspected() && enters(id)));
+            if self.entries.len() == before {
+                return next;
+            }
+        }
     }
 
     /// Returns true if the member was added or updated. An entry that is not marked as listed is
@@ -164,12 +177,7 @@ impl Tracker {
             self.entries.insert(id, Entry { peer, deadline: None, inherited: false, listed: true });
             return true;
         };
-        // Nor does it let in one that was kept out, and stops asking for that while it is
-        // suspected.
-        let enters_suspected = !is_routable
-            && self.snapshot.get(peer.id()).is_none()
-            && Exclusion::of(peer.metadata(), self.hold).is_none();
-        entry.listed = is_wanted && !is_gone && !enters_suspected;
+        entry.listed = is_wanted && !is_gone;
         entry.inherited = false;
         if is_routable {
             entry.deadline = None;
