@@ -11,8 +11,8 @@ use crate::world::World;
 /// A node never lists a crashed member that was forgotten well before the node started.
 ///
 /// Across a bad network, some nodes may not have noticed the crash yet, so only members count that
-/// were forgotten after it. An overloaded node is slow to notice too. For a member that such a node
-/// still passes on, the time counts from when it stops.
+/// were forgotten after it. A node that is overloaded or short of CPU time is slow to notice too.
+/// For a member that such a node still passes on, the time counts from when it stops.
 #[derive(Debug, Clone, Default)]
 pub struct ForgottenStayOut {
     /// When each crashed incarnation was first forgotten.
@@ -30,7 +30,9 @@ impl Check for ForgottenStayOut {
             self.forgotten.clear();
             return Ok(());
         }
-        if let Some(node) = world.hosts[host].node.as_ref().filter(|node| node.is_overloaded()) {
+        if let Some(node) = &world.hosts[host].node
+            && (node.is_overloaded() || world.hosts[host].starved > 0)
+        {
             for ((id, _), at) in &mut self.forgotten {
                 if node.member(id).is_some() && !world.hosts[host].suspicions.is_unreachable(id) {
                     *at = world.now;

@@ -326,3 +326,19 @@ fn a_voter_is_not_lost_while_it_can_vouch_for_a_heartbeat() {
         .with(124, 160, Fault::Net(Rule::OneWay(vec![5], vec![0, 1, 2])));
     run(&scenario, false, &|_| {}).unwrap_or_else(|failure| panic!("{}", failure.what));
 }
+
+/// The loss teaches a node long timeouts, and then it subtracts its own lateness from every silence.
+/// So it still trusts two crashed members when the others have long forgotten them.
+#[test]
+fn a_node_that_is_short_of_cpu_time_may_pass_on_a_forgotten_member() {
+    for seed in [1, 3] {
+        let mut scenario = Scenario::calm(seed, 11, 200)
+            .with(0, 40, Fault::Net(Rule::Loss(0.5)))
+            .with(50, 119, Fault::Starve(9, 600 * gossip_sim::MS))
+            .with(53, 133, Fault::Pause(8))
+            .with(54, 113, Fault::Replace { host: 4, spare: 11, same_addr: false })
+            .with(55, 134, Fault::Kill(7));
+        (scenario.spares, scenario.forget_after) = (1, 20);
+        run(&scenario, false, &|_| {}).unwrap_or_else(|failure| panic!("{}", failure.what));
+    }
+}
