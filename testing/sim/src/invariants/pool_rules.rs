@@ -5,19 +5,24 @@
 //! crashes are those of the world. Of a node, the checks read only its pools and what it has told
 //! the others: that it is partially connected, flapping or evicted.
 
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 
 use gossip::core::Node;
 use gossip::member::StorageId;
 use gossip::pool::{Filter, Tracker};
 use gossip::{Member, Metadata, Verdict};
 
+use crate::Nanos;
 use crate::host::Host;
 use crate::pool_keeper::PoolKeeper;
 use crate::world::World;
 
 /// The metadata key that the second pool of each host requires.
 pub const ROLE: &str = "role";
+
+/// For so many intervals, a partially connected member that has crashed counts as running. That is
+/// five renewals of its record.
+const RENEWED_INTERVALS: Nanos = 100;
 
 /// A rule and how it is broken.
 pub type Violation = (&'static str, String);
@@ -27,8 +32,8 @@ pub type Violation = (&'static str, String);
 pub struct PoolRules {
     hosts: Vec<usize>,
     pools: Vec<Pool>,
-    /// The hosts that were down at the last update.
-    crashed: BTreeSet<usize>,
+    /// The hosts that were down at the last update, and since when.
+    crashed: BTreeMap<usize, Nanos>,
     /// The pairs of a pool and a host that it must not gain, because its node has no link there.
     barred: BTreeSet<(usize, usize)>,
 }
@@ -67,6 +72,15 @@ impl Pool {
         &self.members - &before
     }
 
+    /// Whether a host that crashed at `crashed` was partially connected, and its last record is still
+    /// valid. The limit of half may then let it in.
+    fn counts_as_running(&self, world: &World, host: usize, crashed: Nanos) -> bool {
+        let node = world.hosts[self.host].node.as_ref();
+        let member = node.and_then(|node| node.member(&world.hosts[host].id));
+        member.is_some_and(|member| member.record.metadata.is_partially_connected())
+            && world.now <= crashed + RENEWED_INTERVALS * world.interval()
+    }
+
     fn is_default(&self) -> bool {
         self.filter == Filter::default()
     }
@@ -101,7 +115,7 @@ impl PoolRules {
         for filter in [Filter::default(), Filter::default().with_key(ROLE)] {
             pools.extend(hosts.iter().map(|&host| Pool::new(world, host, filter.clone())));
         }
-        Self { hosts, pools, crashed: BTreeSet::new(), barred: BTreeSet::new() }
+        Self { hosts, pools, crashed: BTreeMap::new(), barred: BTreeSet::new() }
     }
 
     /// Updates the pools, and names one that has gained a crashed or a barred member.
@@ -113,12 +127,19 @@ impl PoolRules {
         self.barred.retain(|&(pool, host)| is_judged(world, pools[pool].host) && !is_exempt(host));
         let mut unfounded = None;
         for (place, pool) in self.pools.iter_mut().enumerate() {
-            let is_down = |host: &usize| self.crashed.contains(host) && !world.hosts[*host].is_up();
+            let gained = pool.update(world);
+            let is_down = |&host: &usize| {
+                let since = self.crashed.get(&host).filter(|_| !world.hosts[host].is_up());
+                since.is_some_and(|&since| !pool.counts_as_running(world, host, since))
+            };
             let is_wrong = |host: &usize| is_down(host) || self.barred.contains(&(place, *host));
-            let gained = pool.update(world).into_iter().find(is_wrong);
+            let gained = gained.into_iter().find(is_wrong);
             unfounded = unfounded.or(gained.map(|host| pool.says(world, "has gained", host)));
         }
-        self.crashed = self.hosts.iter().copied().filter(|&it| !world.hosts[it].is_up()).collect();
+        self.crashed.retain(|&host, _| !world.hosts[host].is_up());
+        for &host in self.hosts.iter().filter(|&&host| !world.hosts[host].is_up()) {
+            self.crashed.entry(host).or_insert(world.now);
+        }
         unfounded
     }
 
