@@ -57,6 +57,8 @@ pub(crate) struct EventLog {
     entries: Vec<Entry>,
     /// The current suspicions, as (observer, target).
     suspicions: BTreeSet<(NodeId, NodeId)>,
+    /// The members whose latest verdict in this log is a suspension.
+    suspended: BTreeSet<NodeId>,
 }
 
 impl EventLog {
@@ -69,6 +71,7 @@ impl EventLog {
 
     /// Records an event of the node `own`.
     pub(crate) fn record(&mut self, at: Duration, own: &NodeId, report: &Report) {
+        self.follow_suspensions(at, report);
         match report {
             Report::Suspected { node, .. } => self.opinion(at, own, node, true),
             Report::Trusted { node, .. } | Report::Unsure { node, .. } => {
@@ -112,6 +115,22 @@ impl EventLog {
                 self.add_change(at, describe(own, report));
             }
             _ => self.add_text(at, describe(own, report)),
+        }
+    }
+
+    /// Records the end of a suspension. Any other verdict that a member is alive is not news.
+    fn follow_suspensions(&mut self, at: Duration, report: &Report) {
+        let Report::Verdict { node, verdict, .. } = report else { return };
+        match verdict {
+            Verdict::Suspended if self.suspended.len() < SUSPICIONS_MAX => {
+                self.suspended.insert(node.clone());
+            }
+            Verdict::Alive if self.suspended.remove(node) => {
+                let phrase = Phrase::default().name(node).say(" is no longer suspended");
+                self.add_change(at, Some(phrase));
+            }
+            Verdict::Dead | Verdict::Left => _ = self.suspended.remove(node),
+            _ => {}
         }
     }
 
@@ -267,6 +286,22 @@ mod tests {
         let texts: Vec<_> =
             log.read(Duration::ZERO).iter().map(|news| news.text.to_string()).collect();
         assert_eq!(texts, ["n1 suspects n2: its port is closed (ICMP port unreachable)"]);
+    }
+
+    #[test]
+    fn a_suspension_is_shown_to_end_unless_the_member_dies() {
+        let (mut log, own) = (EventLog::default(), NodeId::new("n1").unwrap());
+        for verdict in ["alive", "suspended", "alive", "alive", "suspended", "dead", "alive"] {
+            let line = format!(
+                r#"{{"event":"verdict","node":"n2","incarnation":1,"verdict":"{verdict}","epoch":2}}"#
+            );
+            log.record(Duration::ZERO, &own, &serde_json::from_str(&line).unwrap());
+        }
+        let texts: Vec<_> =
+            log.read(Duration::ZERO).iter().rev().map(|news| news.text.to_string()).collect();
+        let suspended = "n2, incarnation 1, is suspended: decided in view 2";
+        let dead = "n2, incarnation 1, is dead: decided in view 2";
+        assert_eq!(texts, [suspended, "n2 is no longer suspended", suspended, dead]);
     }
 
     #[test]
