@@ -308,9 +308,9 @@ fn a_hundred_nodes_behind_rate_limiters_do_not_keep_relapsing() {
     }
 }
 
-/// The cluster is calm only when the voters have probed the members of the other side. That took
-/// 16 s in every run when the sweep had no budget of its own. About one run in seven takes over 10 s
-/// for other reasons, so a single run says little.
+/// The cluster is calm only when the voters have probed the members of the other side. That takes
+/// 15 to 25 s without the sweep's extra budget for large clusters. With it, about one run in seven
+/// still takes over 10 s, so a single run says little.
 #[test]
 #[ignore = "slow: .ci/slow runs it"]
 fn overloaded_voters_sweep_a_hundred_members_in_seconds() {
