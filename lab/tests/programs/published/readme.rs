@@ -50,9 +50,9 @@ fn headline_figures() {
             format!("{} intervals", timeout_of("phi-detector")),
             detectors.map(|rival| format!("{rival} {}", timeout_of(rival))).join(", "),
         ),
-        ("every node suspects a killed process", killed("gossip"), rivals(&killed, "tuned")),
+        ("every node reports a killed process", killed("gossip"), rivals(&killed, "tuned")),
         (
-            "every node suspects a host without power",
+            "every node reports a host without power",
             silent("gossip"),
             rivals(&silent, "tuned × 0.5"),
         ),
