@@ -43,6 +43,9 @@ pub(crate) struct HealthRecord {
     /// The members in `doubts` whose timers may be running. With this index, the timers of
     /// thousands of unreachable members cost nothing.
     timed: BTreeSet<Key>,
+    /// The members in `doubts` that have an absence. Each tick scans them, which is several times
+    /// faster in this index than in `doubts`.
+    absent: BTreeSet<Key>,
     /// The dead need no periodic work. There is at most one for each tombstone.
     pub(super) dead: BTreeMap<Key, Absence>,
     /// The members that the next update has to review in any case.
@@ -232,12 +235,18 @@ impl HealthRecord {
     }
 }
 
-/// Changes of a member's record. These keep the index `timed` complete. The next tick deletes a
-/// record that has neither an absence nor a running timer.
+/// Changes of a member's record. These keep the indexes `timed` and `absent` up to date. The next
+/// tick deletes a record that has neither an absence nor a running timer.
 impl HealthRecord {
     fn timers_mut(&mut self, key: Key) -> &mut Timers {
         self.timed.insert(key);
         &mut self.doubts.entry(key).or_default().timers
+    }
+
+    /// `Watched` → `Missing`.
+    fn insert_absence(&mut self, key: Key, absence: Absence) {
+        self.doubts.entry(key).or_default().phase = Phase::Missing(absence);
+        self.absent.insert(key);
     }
 
     /// Any phase → `Watched`. If this node still suspects the member, the next update finds it
@@ -249,6 +258,7 @@ impl HealthRecord {
         }
         self.has_changed_routing = true;
         self.timed.insert(key);
+        self.absent.remove(&key);
         self.note_change();
     }
 
@@ -256,6 +266,7 @@ impl HealthRecord {
     fn take_absence(&mut self, key: Key) -> Option<Absence> {
         let phase = std::mem::take(&mut self.doubts.get_mut(&key)?.phase);
         self.timed.insert(key);
+        self.absent.remove(&key);
         phase.absence().cloned()
     }
 }

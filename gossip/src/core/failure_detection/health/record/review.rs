@@ -7,7 +7,6 @@
 //! | `Missing` ⇄ `Cleared` → `Unconfirmed` or `Watched` | once an interval | `transitions::advance` |
 
 use std::collections::BTreeSet;
-use std::iter::Peekable;
 
 use super::HealthRecord;
 use super::doubt::{Absence, Doubt, Phase};
@@ -45,7 +44,7 @@ impl HealthRecord {
     ) {
         let (cx, id) = (reader.cx, slot.record.identity.id.clone());
         let absence = Absence::new(cx, id, slot.incarnation(), self.clock(cx.now.boot));
-        self.doubts.entry(key).or_default().phase = Phase::Missing(absence);
+        self.insert_absence(key, absence);
         if reader.known.has_few_doubts() && found.health != Health::Unreachable {
             self.newly_missing.push(key);
         }
@@ -243,30 +242,30 @@ impl HealthRecord {
         let mut keys = Vec::from_iter(reader.doubted().chain(reader.reachability.probed()));
         let doubted = reader.doubted_by_others();
         keys.extend(doubted.filter(|&key| !self.is_missing(key) && reader.has_accusers(key)));
-        let unreachable = || reader.known.members().unreachable().keys();
-        let missing = || self.absences().map(|(key, _)| key);
-        let mut others = SortedKeys::new(missing());
-        keys.extend(unreachable().filter(|&key| !others.advance_to(key)));
-        let mut others = SortedKeys::new(unreachable());
-        keys.extend(missing().filter(|&key| !others.advance_to(key)));
+        debug_assert!(self.absences().map(|(key, _)| key).eq(self.absent.iter().copied()));
+        let unreachable = reader.known.members().unreachable().keys();
+        keys.extend(symmetric_difference(unreachable, self.absent.iter().copied()));
         BTreeSet::from_iter(keys)
     }
 }
 
-/// A merge join, which compares two ascending lists of keys in one pass.
-struct SortedKeys<I: Iterator>(Peekable<I>);
-
-impl<I: Iterator<Item = Key>> SortedKeys<I> {
-    /// The keys must be in ascending order.
-    fn new(keys: I) -> Self {
-        Self(keys.peekable())
+/// The keys that are in only one of two ascending lists.
+fn symmetric_difference(
+    first: impl Iterator<Item = Key>,
+    second: impl Iterator<Item = Key>,
+) -> Vec<Key> {
+    let mut keys = Vec::new();
+    let mut second = second.peekable();
+    for key in first {
+        while let Some(lower) = second.next_if(|&other| other < key) {
+            keys.push(lower);
+        }
+        if second.next_if_eq(&key).is_none() {
+            keys.push(key);
+        }
     }
-
-    /// Skips all lower keys, and returns whether the list has this one.
-    fn advance_to(&mut self, key: Key) -> bool {
-        while self.0.next_if(|&next| next < key).is_some() {}
-        self.0.peek() == Some(&key)
-    }
+    keys.extend(second);
+    keys
 }
 
 #[cfg(test)]
@@ -274,9 +273,11 @@ mod tests {
     use super::*;
 
     #[test]
-    fn finds_the_keys_that_both_lists_have() {
-        let mut keys = SortedKeys::new([2, 3, 4, 6, 7].into_iter().map(Key));
-        let found = [1, 2, 5, 6, 7, 8].map(|key| keys.advance_to(Key(key)));
-        assert_eq!(found, [false, true, false, true, true, false]);
+    fn finds_the_keys_that_only_one_list_has() {
+        let first = || [2, 3, 4, 6, 7].into_iter().map(Key);
+        let second = || [1, 2, 5, 6, 7, 8, 9].into_iter().map(Key);
+        let expected = [1, 3, 4, 5, 8, 9].map(Key);
+        assert_eq!(symmetric_difference(first(), second()), expected);
+        assert_eq!(symmetric_difference(second(), first()), expected);
     }
 }
