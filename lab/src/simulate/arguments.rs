@@ -111,6 +111,9 @@ pub(super) enum Command {
     Regions,
     /// Traffic and detection time after many short-lived nodes have crashed, without voters
     CrashedNames {
+        /// Sizes of the clusters that keep running, separated by commas
+        #[arg(long, default_value = "6,24", value_delimiter = ',', value_parser = value_parser!(u32).range(6..=64))]
+        nodes: Vec<u32>,
         /// Nodes that start and crash
         #[arg(long, default_value_t = 600, value_parser = value_parser!(u32).range(200..=60_000))]
         names: u32,

@@ -61,8 +61,8 @@ fn run_command(command: &Command) -> Result<()> {
         Command::LossyPools { loss, seeds } => super::load::lossy_pools(loss, *seeds),
         Command::Networks(options) => super::load::networks(options),
         Command::Regions => lost_regions(),
-        Command::CrashedNames { names } => [6, 24].into_iter().try_for_each(|nodes| {
-            report(&CrashedNames::measure(nodes, *names as usize), CrashedNames::check)
+        Command::CrashedNames { nodes, names } => nodes.iter().try_for_each(|&nodes| {
+            report(&CrashedNames::measure(nodes as usize, *names as usize), CrashedNames::check)
         }),
         Command::Pools { nodes, seeds } => {
             nodes.iter().try_for_each(|&nodes| pool_changes(nodes as usize, *seeds))
