@@ -110,6 +110,8 @@ pub(super) enum Command {
     /// How soon a lease passes on after the holder's region is lost
     Regions,
     /// Traffic and detection time after many short-lived nodes have crashed, without voters
+    ///
+    /// On one core, 20,000 names take about 6 minutes with 6 nodes, and 23 minutes with 24.
     CrashedNames {
         /// Sizes of the clusters that keep running, separated by commas
         #[arg(long, default_value = "6,24", value_delimiter = ',', value_parser = value_parser!(u32).range(6..=64))]
