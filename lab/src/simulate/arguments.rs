@@ -113,10 +113,11 @@ pub(super) enum Command {
     ///
     /// On one core, 20,000 names take about 6 minutes with 6 nodes, and 23 minutes with 24.
     CrashedNames {
-        /// Sizes of the clusters that keep running, separated by commas
-        #[arg(long, default_value = "6,24", value_delimiter = ',', value_parser = value_parser!(u32).range(6..=64))]
+        /// Sizes of the clusters that keep running, from 6 to 32, separated by commas
+        #[arg(long, default_value = "6,24", value_delimiter = ',', value_parser = value_parser!(u32).range(6..=32))]
         nodes: Vec<u32>,
-        /// Nodes that start and crash
+        /// Nodes that start and crash, from 200 to 60,000, rounded down to a multiple of 20. The
+        /// member list has room for half of them, or for 16,384 if there are more than that
         #[arg(long, default_value_t = 600, value_parser = value_parser!(u32).range(200..=60_000))]
         names: u32,
     },

@@ -14,6 +14,9 @@ use crate::{MS, Nanos};
 
 use super::require;
 
+/// How many short-lived nodes start and crash together.
+const BATCH: usize = 20;
+
 /// Whether a cluster has voters, and whether they can decide.
 #[derive(Debug, Clone, Copy, PartialEq)]
 pub enum Voters {
@@ -96,6 +99,7 @@ pub struct CrashedNames {
 impl CrashedNames {
     /// Half of the names fit into the member list, or 16,384 if there are more than that.
     pub fn measure(nodes: usize, names: usize) -> Self {
+        let names = names - names % BATCH;
         let members_max = if names > 16_384 { 16_384 } else { names / 2 };
         let settings =
             Config::builder("sim").members_max(members_max).forget_after(Duration::from_hours(24));
@@ -111,8 +115,8 @@ impl CrashedNames {
             (traffic, (1..nodes).map(noticed).sum::<Nanos>() / (nodes as u64 - 1) / MS)
         };
         let fresh = measure(&world);
-        for _ in 0..names / 20 {
-            let pods: Vec<usize> = (0..20).map(|_| add_node(&mut world)).collect();
+        for _ in 0..names / BATCH {
+            let pods: Vec<usize> = (0..BATCH).map(|_| add_node(&mut world)).collect();
             world.run_for(Duration::from_secs(2));
             pods.into_iter().for_each(|host| world.crash(host));
         }
