@@ -43,8 +43,8 @@ pub(crate) struct HealthRecord {
     /// The members in `doubts` whose timers may be running. With this index, the timers of
     /// thousands of unreachable members cost nothing.
     timed: BTreeSet<Key>,
-    /// The members in `doubts` that have an absence. Each tick scans them, which is several times
-    /// faster in this index than in `doubts`.
+    /// The members in `doubts` that have an absence. Each tick scans them, and with this index it
+    /// need not read their records.
     absent: BTreeSet<Key>,
     /// The dead need no periodic work. There is at most one for each tombstone.
     pub(super) dead: BTreeMap<Key, Absence>,
