@@ -34,7 +34,7 @@ fn judge(overloaded: f64, uptime: f64, lasts: bool) -> Finding {
     }
     let message = format!(
         "the agent is overloaded, in all {total}, and detects failures later: look for heavy \
-         packet loss, and allow three times its idle traffic and CPU time"
+         packet loss, and allow at least three times its idle traffic and CPU time"
     );
     if overloaded > PASSING_SECONDS {
         Finding::wrong(CHECK, message)
