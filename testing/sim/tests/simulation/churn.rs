@@ -142,6 +142,15 @@ fn a_suspected_member_is_not_offered_again_when_its_accusers_go() {
     assert!(suspected.len() > 50, "{}", suspected.len());
 }
 
+/// These are the most nodes that `simulate crashed-names` accepts, with its shortest member list.
+#[test]
+#[ignore = "slow: .ci/slow runs it"]
+fn the_largest_cluster_has_room_for_crashed_names_and_counts_whole_batches() {
+    let figures = CrashedNames::measure(32, 219);
+    assert_eq!(figures.check(), Ok(()));
+    assert!(figures.to_string().ends_with("after 200 crashed names"), "{figures}");
+}
+
 #[test]
 #[ignore = "slow: .ci/slow runs it"]
 fn many_crashed_names_cost_neither_speed_nor_traffic_nor_memory() {
