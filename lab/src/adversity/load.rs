@@ -9,7 +9,8 @@ use anyhow::ensure;
 
 use super::fleet::{self, interrupt};
 
-/// The time between two starts. A start is the busiest part of a scenario.
+/// The time between two starts. A start is the busiest part of a scenario. If several clusters
+/// start together, some nodes find themselves overloaded, and then detect the faults later.
 const SPACING: Duration = Duration::from_secs(2);
 const PATIENCE: Duration = Duration::from_mins(5);
 /// Linux updates the load average every five seconds, so this period misses no value.
@@ -39,32 +40,50 @@ pub(super) fn highest_during<T>(work: impl FnOnce() -> T) -> (T, Option<f64>) {
 /// Delays the start of a scenario until the machine is quiet. Scenarios pass it one at a time.
 #[derive(Debug)]
 pub(super) struct LoadGate {
-    load_max: f64,
+    load_max: Option<f64>,
     turn: Mutex<()>,
 }
 
 impl LoadGate {
-    pub(super) fn new(load_max: f64) -> Self {
-        Self { load_max, turn: Mutex::new(()) }
+    /// Returns `None` if no scenario ever has to wait.
+    pub(super) fn new(load_max: Option<f64>, at_once: u8) -> Option<Self> {
+        (load_max.is_some() || at_once > 1).then(|| Self { load_max, turn: Mutex::new(()) })
     }
 
-    /// Waits until the load average of the last minute is below the limit.
+    /// Waits for [`SPACING`], and then until the load average of the last minute is below the limit.
     pub(super) fn pass(&self) -> anyhow::Result<()> {
         let _turn = self.turn.lock().unwrap_or_else(PoisonError::into_inner);
         let begun = Instant::now();
         loop {
             sleep(SPACING);
+            let Some(load_max) = self.load_max else { return Ok(()) };
             let averages = fleet::load();
             let load = last_minute(&averages);
-            if load.is_some_and(|load| load < self.load_max) || interrupt::happened() {
+            if load.is_some_and(|load| load < load_max) || interrupt::happened() {
                 return Ok(());
             }
             ensure!(
                 begun.elapsed() < PATIENCE,
-                "--load-max {}: the load averages are still `{averages}` after five minutes; end \
-                 other programs, or raise the limit",
-                self.load_max
+                "--load-max {load_max}: the load averages are still `{averages}` after five \
+                 minutes; end other programs, or raise the limit"
             );
         }
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn scenarios_that_play_at_once_start_apart_without_a_limit_on_the_load() {
+        assert!(LoadGate::new(None, 1).is_none());
+        let gate = LoadGate::new(None, 2).unwrap();
+        let begun = Instant::now();
+        thread::scope(|scope| {
+            scope.spawn(|| gate.pass().unwrap());
+            gate.pass().unwrap();
+        });
+        assert!(begun.elapsed() >= 2 * SPACING);
     }
 }

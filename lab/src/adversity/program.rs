@@ -66,8 +66,8 @@ pub struct Arguments {
     #[arg(long, value_name = "N", default_value_t = 1)]
     first_repeat: usize,
 
-    /// Play so many scenarios at the same time, 1 to 32, each with nodes of its own. They compete
-    /// for the CPU, which delays all of them
+    /// Play so many scenarios at the same time, 1 to 32, each with nodes of its own. They start
+    /// two seconds apart, and compete for the CPU, which delays all of them
     #[arg(
         long,
         value_name = "N",
@@ -93,7 +93,7 @@ pub struct Arguments {
     stagger: bool,
 
     /// Play only six scenarios, shortened and with five nodes, all of them voters. Takes two and a
-    /// half minutes, or half a minute with --at-once 6
+    /// half minutes, or under a minute with --at-once 6
     #[arg(long)]
     quick: bool,
 
@@ -249,7 +249,7 @@ fn play_all(
         }
     }
     let progress = progress_bar(parts.len() as u64);
-    let gate = arguments.load_max.map(LoadGate::new);
+    let gate = LoadGate::new(arguments.load_max, arguments.at_once);
     let play = |&(repeat, scenario, ref system): &Part<'_>| -> anyhow::Result<Option<Outcome>> {
         let mut discards = 0;
         let outcome = loop {
