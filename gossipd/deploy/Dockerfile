@@ -1,6 +1,6 @@
 # The image that the other files here use: one static file. In the root of the repository:
 #
-#     docker build --tag localhost/gossipd:0.13.0 --file gossipd/deploy/Dockerfile .
+#     docker build --tag localhost/gossipd:0.14.0 --file gossipd/deploy/Dockerfile .
 #
 # `.ci/image` replaces the first stage with a program that is already built.
 FROM docker.io/library/rust:1.100-alpine AS build

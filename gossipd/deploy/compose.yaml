@@ -5,7 +5,7 @@
 #     docker compose exec n1 gossipd members
 name: orders
 x-voter: &voter
-  image: localhost/gossipd:0.13.0
+  image: localhost/gossipd:0.14.0
   pull_policy: never
   command: [run]
   restart: unless-stopped

@@ -91,7 +91,7 @@ spec:
       - name: gossipd
         # Built from the Dockerfile, and loaded into the nodes. Or push it to your registry, and
         # write that name here.
-        image: localhost/gossipd:0.13.0
+        image: localhost/gossipd:0.14.0
         imagePullPolicy: IfNotPresent
         # It starts before your container, and ends after it.
         restartPolicy: Always
@@ -147,7 +147,7 @@ spec:
       containers:
       - name: leader
         # Your image, with a copy of /usr/bin/gossipd in it. This one is built from Dockerfile.demo.
-        image: localhost/gossipd-demo:0.13.0
+        image: localhost/gossipd-demo:0.14.0
         imagePullPolicy: IfNotPresent
         # With --again it waits for the lease again after a loss. Kubernetes would restart it only
         # after up to five minutes.

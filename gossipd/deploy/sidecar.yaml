@@ -28,7 +28,7 @@ spec:
       - name: gossipd
         # Built from the Dockerfile, and loaded into the nodes. Or push it to your registry, and
         # write that name here.
-        image: localhost/gossipd:0.13.0
+        image: localhost/gossipd:0.14.0
         imagePullPolicy: IfNotPresent
         # It starts before the service, and ends after it.
         restartPolicy: Always
