@@ -6,8 +6,9 @@ use std::future::ready;
 use std::hint::black_box;
 use std::time::{Duration, Instant};
 
-/// The time in which `threads` threads make so many calls together.
-fn call(set: &UpstreamSet<u32, u32>, threads: u64, calls: u64) -> Duration {
+/// The time in which `threads` threads make so many calls together. The first `refusing` upstreams
+/// refuse every attempt.
+fn call(set: &UpstreamSet<u32, u32>, refusing: u32, threads: u64, calls: u64) -> Duration {
     let began = Instant::now();
     std::thread::scope(|scope| {
         for _ in 0..threads {
@@ -16,7 +17,7 @@ fn call(set: &UpstreamSet<u32, u32>, threads: u64, calls: u64) -> Duration {
                 runtime.enable_time().build().map(|runtime| {
                     runtime.block_on(async {
                         for _ in 0..calls / threads {
-                            _ = black_box(set.call_hedged(ready, |_| false).await);
+                            _ = black_box(set.call_hedged(ready, |number| *number < refusing).await);
                         }
                     });
                 })
@@ -28,10 +29,16 @@ fn call(set: &UpstreamSet<u32, u32>, threads: u64, calls: u64) -> Duration {
 
 pub(crate) fn measure(criterion: &mut Criterion) {
     let mut group = criterion.benchmark_group("upstream set");
-    for (upstreams, threads) in [(3, 1), (100, 1), (3, 4), (100, 4)] {
+    let healthy = [(3, 0, 1), (100, 0, 1), (3, 0, 4), (100, 0, 4)];
+    let failing = [(3, 3, 1), (100, 99, 1), (100, 100, 1)];
+    for (upstreams, refusing, threads) in healthy.into_iter().chain(failing) {
         let set = UpstreamSet::new((0..upstreams).map(|number| (number, number)));
-        group.bench_function(format!("{upstreams} upstreams, {threads} threads"), |bencher| {
-            bencher.iter_custom(|calls| call(&set, threads, calls));
+        let name = match refusing {
+            0 => format!("{upstreams} upstreams, {threads} threads"),
+            _ => format!("{upstreams} upstreams, of which {refusing} refuse"),
+        };
+        group.bench_function(name, |bencher| {
+            bencher.iter_custom(|calls| call(&set, refusing, threads, calls));
         });
     }
     group.finish();

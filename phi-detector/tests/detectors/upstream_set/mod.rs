@@ -1,7 +1,12 @@
 //! Calls to a set of upstreams, on paused time. The benchmark `hedging` tests its targets.
 
+mod bound;
+mod once;
+mod overloads;
 #[cfg(unix)]
 mod processes;
+mod recovery;
+mod traffic;
 
 use phi_detector::{NoUpstream, UpstreamSet};
 use std::cell::{Cell, RefCell};
@@ -96,9 +101,15 @@ async fn a_bad_upstream_gets_only_trials_and_the_others_share_its_calls() {
             set.set([upstream('a', takes, status), healthy('b'), healthy('c')]);
             let outcome = call(&set, 2_000, pause).await;
             assert_eq!(outcome.failed, 0);
-            assert!((2..10).contains(&outcome.sent_to('a')), "{}", outcome.sent_to('a'));
-            assert!((900..1_100).contains(&outcome.sent_to('b')), "{}", outcome.sent_to('b'));
-            assert!(outcome.slowest < USUAL * 3, "one delay and one response: {outcome:?}");
+            let [a, b, c] = ['a', 'b', 'c'].map(|name| outcome.sent_to(name));
+            // A busy client has a trial every 5 s. For a quiet one, the budget sets the limit.
+            let trials_max = match (pause.is_zero(), status) {
+                (true, _) => 20,
+                (false, 200) => 2 + 2_000 / 20,
+                (false, _) => 2_000 / 3 + 50,
+            };
+            assert!((2..=trials_max).contains(&a) && b.abs_diff(c) < 400, "{a}, {b} and {c}");
+            assert!(outcome.slowest <= USUAL * 5, "one delay and one response: {outcome:?}");
         }
     }
 }
@@ -113,37 +124,32 @@ async fn a_result_that_the_predicate_accepts_is_not_repeated() {
 async fn if_all_fail_the_last_failure_is_returned_and_repeats_stay_within_the_budget() {
     for names in ["a", "abc"] {
         let set = Set::new(names.chars().map(|name| upstream(name, MS, 503))).with_seed(1);
-        let outcome = call(&set, 2_000, Duration::ZERO).await;
-        assert_eq!(outcome.failed, 2_000);
-        assert!(outcome.sent.len() <= 2_000 + 200 + 50, "{}", outcome.sent.len());
+        assert_eq!(call(&set, 2_000, Duration::ZERO).await.failed, 2_000);
+        let counts = set.counts();
+        assert!((400..420).contains(&counts.retries) && counts.hedges == 0, "{counts:?}");
+        assert!(counts.denied > 1_500, "{counts:?}");
     }
 }
 
 #[tokio::test(start_paused = true)]
-async fn a_trial_needs_no_budget() {
-    let set = Set::new(['a', 'b'].map(|name| upstream(name, MS, 503))).with_seed(1);
-    call(&set, 200, Duration::ZERO).await;
-    // The failures have spent the budget, and most upstreams now hang.
+async fn a_trial_waits_until_the_budget_can_rescue_it() {
+    let set = warm("ab").await;
     let hung = ('c'..='z').map(|name| upstream(name, HUNG, 200));
     set.set([healthy('a'), healthy('b')].into_iter().chain(hung));
-    timeout(HUNG / 2, async {
-        for _ in 0..300 {
-            _ = timeout(USUAL * 50, call(&set, 1, Duration::ZERO)).await;
-        }
-    })
-    .await
-    .unwrap();
+    for _ in 0..300 {
+        _ = timeout(USUAL * 50, call(&set, 1, Duration::ZERO)).await;
+    }
     let outcome = call(&set, 2_000, Duration::ZERO).await;
-    assert!(outcome.sent.len() > 2_020 && outcome.slowest < USUAL * 3, "{:?}", outcome.slowest);
+    assert!(outcome.sent.len() > 2_020 && outcome.slowest <= USUAL * 5, "{:?}", outcome.slowest);
 }
 
 #[tokio::test(start_paused = true)]
-async fn a_known_key_gets_its_new_client_and_a_suspect_soon_has_a_trial() {
+async fn a_known_key_gets_its_new_client_and_a_suspect_has_a_trial_within_seconds() {
     let set = warm("abc").await;
     set.set([upstream('a', HUNG, 200), healthy('b'), healthy('c')]);
     call(&set, 5_000, Duration::ZERO).await;
     set.set([healthy('c'), upstream('a', MS, 503), healthy('b'), healthy('a')]);
-    assert!(call(&set, 20, Duration::ZERO).await.sent_to('a') > 0);
+    assert!(call(&set, 270, Duration::ZERO).await.sent_to('a') > 0);
     let outcome = call(&set, 900, Duration::ZERO).await;
     assert!(outcome.sent_to('a') > 250 && outcome.sent.len() == 900, "{}", outcome.sent_to('a'));
 }
@@ -194,19 +200,59 @@ async fn a_waiting_call_moves_to_the_upstreams_of_a_new_list() {
 }
 
 #[tokio::test(start_paused = true)]
-async fn the_calls_that_wait_at_a_failing_upstream_are_repeated_beyond_the_budget() {
-    for (takes, status) in [(HUNG, 200), (USUAL / 2, 503)] {
-        let set = warm("ab").await;
-        set.set([upstream('a', takes, status), healthy('b')]);
-        let mut calls = JoinSet::new();
-        for _ in 0..1_000 {
-            let set = set.clone();
-            calls.spawn(async move { call(&set, 1, Duration::ZERO).await });
-        }
-        for outcome in calls.join_all().await {
-            assert!(outcome.failed == 0 && outcome.slowest < USUAL * 3, "{outcome:?}");
-        }
+async fn a_burst_is_rescued_only_as_far_as_the_budget_goes() {
+    let set = warm("ab").await;
+    set.set([upstream('a', HUNG, 200), healthy('b')]);
+    let mut calls = JoinSet::new();
+    for _ in 0..1_000 {
+        let set = set.clone();
+        calls.spawn(async move { timeout(USUAL * 50, call(&set, 1, Duration::ZERO)).await });
     }
+    let failed = calls.join_all().await.iter().filter(|outcome| outcome.is_err()).count() as u64;
+    let counts = set.counts();
+    assert!((50..100).contains(&counts.hedges), "{counts:?}");
+    assert_eq!((failed, counts.denied), (500 - counts.hedges, failed));
+}
+
+#[tokio::test(start_paused = true)]
+async fn one_very_slow_response_does_not_keep_a_quiet_client_at_a_hung_upstream() {
+    let (set, pause) = (warm("ab").await, Duration::from_secs(15));
+    call(&set, 10, pause).await;
+    set.set(['a', 'b'].map(|name| upstream(name, Duration::from_mins(1), 200)));
+    call(&set, 1, pause).await;
+    let is_first = Cell::new(true);
+    let send = |_| sleep(if is_first.replace(false) { HUNG } else { USUAL });
+    assert_eq!(timeout(USUAL * 5, set.call_hedged(send, |()| false)).await, Ok(Ok(())));
+}
+
+#[tokio::test(start_paused = true)]
+async fn responses_that_take_half_a_minute_are_not_hedged_by_default() {
+    let set = Set::new(['a', 'b'].map(|name| upstream(name, Duration::from_secs(30), 200)));
+    call(&set, 10, Duration::ZERO).await;
+    assert_eq!(call(&set, 500, Duration::ZERO).await.sent.len(), 500);
+}
+
+#[tokio::test(start_paused = true)]
+async fn the_set_shows_its_upstreams_its_delay_and_its_counts() {
+    let set = warm("ba").await;
+    set.set([healthy('b'), upstream('a', MS, 503)]);
+    while set.counts().retries == 0 {
+        call(&set, 1, Duration::ZERO).await;
+    }
+    let look = async {
+        sleep(MS * 10).await;
+        set.upstreams()
+    };
+    let (_, upstreams) = tokio::join!(call(&set, 1, Duration::ZERO), look);
+    let seen = Vec::from_iter(upstreams.iter().map(|(key, it)| (*key, it.strikes, it.waiting)));
+    assert_eq!(seen, [('b', 0, 1), ('a', 1, 0)]);
+    assert!(upstreams[0].1.latency.abs_diff(USUAL) < MS, "{upstreams:?}");
+    assert!((USUAL..USUAL * 2).contains(&set.delay()), "{set:?}");
+
+    let shown = format!("{set:?}");
+    let parts =
+        ["{'b': UpstreamStatus { strikes: 0,", "delay: 2", "hedges: 0, retries: 1, denied: 0"];
+    assert!(parts.iter().all(|part| shown.contains(part)), "{shown}");
 }
 
 #[tokio::test(start_paused = true)]

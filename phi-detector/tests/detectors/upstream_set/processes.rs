@@ -4,7 +4,7 @@ use phi_detector::UpstreamSet;
 use std::io::{self, BufRead as _, BufReader, Write as _};
 use std::net::{SocketAddr, TcpListener};
 use std::process::{Child, Command, Stdio};
-use std::time::Duration;
+use std::time::{Duration, Instant};
 use std::{env, thread};
 use tokio::io::AsyncReadExt as _;
 use tokio::net::TcpStream;
@@ -64,8 +64,9 @@ async fn call(set: &UpstreamSet<usize, SocketAddr>) -> u16 {
 }
 
 async fn call_until_it_responds(set: &UpstreamSet<usize, SocketAddr>, server: &Server) {
-    // Trials are at most 4,096 calls apart.
-    for _ in 0..20_000 {
+    // Trials are at most 5 s apart.
+    let began = Instant::now();
+    while began.elapsed() < DEADLINE {
         if call(set).await == server.addr.port() {
             return;
         }
