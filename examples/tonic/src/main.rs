@@ -1,6 +1,7 @@
 //! One replica of a gRPC service. It serves `Greet`, and serves `Relay` by calling `Greet` on a
 //! member of its pool. On SIGTERM or Ctrl-C, it stops without failing requests.
 
+use std::error::Error as _;
 use std::time::Duration;
 
 use gossip::{Node, Pool};
@@ -14,7 +15,7 @@ use tonic::transport::{Endpoint, Server};
 use tonic::{Code, Request, Response, Status};
 use tower::balance::p2c::Balance;
 use tower::buffer::Buffer;
-use tower::load::{CompleteOnResponse, PendingRequestsDiscover};
+use tower::load::Constant;
 use tower::util::{BoxCloneSyncService, Optional};
 use tower::{BoxError, ServiceExt as _};
 
@@ -42,13 +43,23 @@ fn connect(pool: &Pool) -> GreeterClient<Balancer> {
         // Requests to a member with an invalid URL fail, and are retried.
         Optional::new(endpoint.map(|endpoint| endpoint.connect_lazy()))
     });
-    let channels = PendingRequestsDiscover::new(channels, CompleteOnResponse::default());
+    // Choose members at random. By pending requests or by latency, a member that rejects requests
+    // quickly would look best, and would attract most of them.
+    let channels = Constant::new(channels, 0);
     // `Buffer` lets all clones of the client share one balancer.
     let balancer = Buffer::new(Balance::new(channels), 1024)
         // With tower's `BoxError`, the compiler cannot prove that a handler's future is `Send`.
-        .map_err(|error| Status::unavailable(format!("{error:?}")));
+        .map_err(Status::from_error);
     // This gives the client a type that can be named, and is `Sync` as tonic's server requires.
     GreeterClient::new(BoxCloneSyncService::new(balancer))
+}
+
+/// Whether another member could do better. `ResourceExhausted` is gRPC's equivalent of HTTP 429.
+fn is_unavailable(status: &Status) -> bool {
+    // tonic reports a broken connection with codes that applications use too, such as `Unknown` and
+    // `Cancelled`. But a status that the server has sent never has a source.
+    status.source().is_some()
+        || matches!(status.code(), Code::Unavailable | Code::ResourceExhausted)
 }
 
 struct Replica {
@@ -63,8 +74,8 @@ impl Replica {
         loop {
             match timeout(ATTEMPT_TIMEOUT, peers.greet(guest.clone())).await {
                 Err(_) => eprintln!("retrying after a timeout"),
-                Ok(Err(status)) if status.code() == Code::Unavailable => {
-                    eprintln!("retrying after an error: {}", status.message());
+                Ok(Err(status)) if is_unavailable(&status) => {
+                    eprintln!("retrying after an error: {status:?}");
                 }
                 Ok(result) => return result,
             }

@@ -1,20 +1,27 @@
 //! Runs replicas as processes on loopback, and stops, pauses and kills them under load.
 
 use std::collections::BTreeSet;
+use std::convert::Infallible;
+use std::os::unix::process::ExitStatusExt as _;
 use std::process::Stdio;
-use std::sync::Arc;
 use std::sync::atomic::{AtomicBool, Ordering};
+use std::sync::{Arc, Mutex};
 use std::time::Duration;
 
-use rustix::process::{Pid, Signal, kill_process};
+use gossip::Node;
+use rustix::process::{Pid, Signal, getpid, kill_process};
 use tokio::io::{AsyncBufReadExt as _, BufReader};
 use tokio::process::{Child, Command};
 use tokio::task::JoinSet;
 use tokio::time::{sleep, timeout};
-use tonic::transport::{Channel, Endpoint};
-use tonic::{Code, Status};
+use tonic::codegen::{Bytes, http};
+use tonic::transport::server::TcpIncoming;
+use tonic::transport::{Channel, Endpoint, Server};
+use tonic::{Code, Request, Response, Status};
+use tower::service_fn;
 
 use greeter_client::GreeterClient;
+use greeter_server::{Greeter, GreeterServer};
 
 include!(concat!(env!("OUT_DIR"), "/demo.Greeter.rs"));
 
@@ -188,4 +195,118 @@ async fn all_replicas_stop_at_once_although_requests_wait_for_their_empty_pools(
     }
     let failures = load.failures().await;
     assert!(failures.iter().any(|status| status.code() == Code::DeadlineExceeded), "{failures:?}");
+}
+
+#[tokio::test]
+async fn a_call_is_repeated_if_its_server_is_killed_before_the_headers() {
+    relay_until_a_member_is_killed("headers").await;
+}
+
+#[tokio::test]
+async fn a_call_is_repeated_if_its_server_is_killed_during_the_body() {
+    relay_until_a_member_is_killed("body").await;
+}
+
+#[tokio::test]
+async fn a_call_is_repeated_if_its_server_is_overloaded_or_unavailable() {
+    assert_eq!(relayed_errors(&[Code::ResourceExhausted, Code::Unavailable]).await, []);
+}
+
+#[tokio::test]
+async fn an_error_of_the_application_is_not_repeated() {
+    // A broken connection can have each of these codes but the first.
+    let codes = [Code::NotFound, Code::Unknown, Code::Cancelled, Code::Internal];
+    assert_eq!(relayed_errors(&codes).await, codes);
+}
+
+async fn relay_until_a_member_is_killed(part: &str) {
+    let mut replica = Replica::start("n1", &[]).await;
+    let mut member = Command::new(std::env::current_exe().unwrap())
+        .args(["--ignored", "--exact", "member_that_is_killed_during_its_first_call"])
+        .envs([("REPLICA_SEED", replica.gossip_addr.as_str()), ("REPLICA_KILL_AT", part)])
+        .stdout(Stdio::null())
+        .kill_on_drop(true)
+        .spawn()
+        .unwrap();
+    let exit = timeout(PATIENCE, async {
+        loop {
+            let reply = replica.client.relay("you".to_owned()).await.unwrap();
+            assert_eq!(reply.get_ref(), "hello you from n1");
+            if let Some(exit) = member.try_wait().unwrap() {
+                return exit;
+            }
+        }
+    });
+    let exit = exit.await.expect("no call has reached the member");
+    assert_eq!(exit.signal(), Some(Signal::KILL.as_raw()), "{exit}");
+}
+
+/// The member sends SIGKILL to itself, so that the kill is at a known point of the call.
+#[tokio::test]
+#[ignore = "other tests run this as a process"]
+async fn member_that_is_killed_during_its_first_call() {
+    let Ok(seed) = std::env::var("REPLICA_SEED") else { return };
+    let (_node, listener) = join(&seed).await;
+    let service = service_fn(async |_| {
+        if std::env::var("REPLICA_KILL_AT").unwrap() == "headers" {
+            kill_process(getpid(), Signal::KILL).unwrap();
+        }
+        let (mut sender, body) = http_body_util::Channel::<Bytes>::new(1);
+        tokio::spawn(async move {
+            // Announce a message of 4 MiB, and send 3 MiB. That is more than the client's window
+            // and the server's buffer hold, so by then the client is reading the body.
+            sender.send_data(Bytes::from_static(&[0, 0, 0x40, 0, 0])).await.unwrap();
+            for _ in 0..3 * 64 {
+                sender.send_data(Bytes::from_static(&[0; 16 * 1024])).await.unwrap();
+            }
+            kill_process(getpid(), Signal::KILL).unwrap();
+        });
+        Ok::<_, Infallible>(http::Response::new(body))
+    });
+    Server::builder().serve_with_incoming(service, listener).await.unwrap();
+}
+
+/// Returns the errors that a client sees while one member responds with each of `codes` once.
+async fn relayed_errors(codes: &[Code]) -> Vec<Code> {
+    let mut replica = Replica::start("n1", &[]).await;
+    let (_node, listener) = join(&replica.gossip_addr).await;
+    let service = GreeterServer::new(Failing(Mutex::new(Vec::from(codes).into_iter())));
+    tokio::spawn(Server::builder().serve_with_incoming(service, listener));
+    let errors = timeout(PATIENCE, async {
+        let mut errors = Vec::new();
+        loop {
+            match replica.client.relay("you".to_owned()).await {
+                Ok(reply) if reply.get_ref() == "recovered" => return errors,
+                Ok(_) => {}
+                Err(status) => errors.push(status.code()),
+            }
+        }
+    });
+    errors.await.expect("too few calls have reached the member")
+}
+
+/// Responds with each of its codes, and then with "recovered".
+struct Failing(Mutex<std::vec::IntoIter<Code>>);
+
+#[tonic::async_trait]
+impl Greeter for Failing {
+    async fn greet(&self, _: Request<String>) -> Result<Response<String>, Status> {
+        match self.0.lock().unwrap().next() {
+            Some(code) => Err(Status::new(code, "as planned")),
+            None => Ok(Response::new("recovered".to_owned())),
+        }
+    }
+
+    async fn relay(&self, _: Request<String>) -> Result<Response<String>, Status> {
+        unreachable!("replicas call only `Greet`")
+    }
+}
+
+/// Joins the replicas' pool as a member whose server is up to the test.
+async fn join(seed: &str) -> (Node, TcpIncoming) {
+    let any_port = "127.0.0.1:0".parse().unwrap();
+    let listener = TcpIncoming::bind(any_port).unwrap().with_nodelay(Some(true));
+    let url = format!("http://{}", listener.local_addr().unwrap());
+    let node = Node::builder("greeters", "faulty").bind(any_port).seeds([seed]);
+    (node.metadata("grpc", &url).start().await.unwrap(), listener)
 }
