@@ -74,6 +74,20 @@ fn the_threshold_says_how_many_healthy_requests_are_cancelled() {
 }
 
 #[test]
+fn no_request_is_cancelled_if_every_response_takes_the_same_time() {
+    for threshold in [2.0, 3.0] {
+        for time in (1..=120).step_by(7).map(|ms| MS * ms) {
+            let mut timeout = new(threshold);
+            let outcome = send(&mut timeout, 30_000, || Some(time));
+            assert_eq!(outcome.cancelled, 0.0, "{threshold}, {time:?}");
+            let wait = timeout.current();
+            assert!(time < wait && wait <= time * 2, "{threshold}, {time:?}: {wait:?}");
+            assert!(timeout.phi(time) < threshold, "{threshold}, {time:?}");
+        }
+    }
+}
+
+#[test]
 fn a_mix_of_fast_and_slow_requests_gets_a_timeout_for_the_slow_ones() {
     let (mut random, mut timeout) = (Random::new(2), new(2.0));
     send(&mut timeout, 5_000, || Some(random.response()));
