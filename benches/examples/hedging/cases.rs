@@ -19,8 +19,9 @@ pub(crate) struct Case {
     pub(crate) clients: u64,
     /// How long a request takes, and its reply.
     pub(crate) behaviour: fn(Request<'_>) -> (f64, Reply),
-    /// Whether an upstream has only a few threads, which also do the work of dropped requests.
-    pub(crate) has_queues: bool,
+    /// How many requests an upstream serves at once, if that is limited. The others wait in a
+    /// queue, and are served even if the caller has dropped them.
+    pub(crate) threads: Option<usize>,
     pub(crate) load: Load,
     pub(crate) warm_up: f64,
     pub(crate) length: f64,
@@ -78,6 +79,12 @@ impl Request<'_> {
         let mean = if (5.0..5.0 + slow_for).contains(&self.now) { 0.04 } else { 0.02 };
         (exponential(self.random, mean), Reply::Response)
     }
+
+    /// Work of 25 to 75 ms, which takes three times as long from 5 s to 10 s.
+    fn overloaded(self) -> (f64, Reply) {
+        let factor = if (5.0..10.0).contains(&self.now) { 3.0 } else { 1.0 };
+        (factor * self.random.random_range(0.025..0.075), Reply::Response)
+    }
 }
 
 const HEALTHY: Case = Case {
@@ -85,7 +92,7 @@ const HEALTHY: Case = Case {
     upstreams: 3,
     clients: 1,
     behaviour: |request| request.usual(),
-    has_queues: false,
+    threads: None,
     load: Load::PerSecond(200.0),
     warm_up: 25.0,
     length: 60.0,
@@ -95,12 +102,12 @@ const HANGS: Case =
 const LOADED: Case = Case {
     name: "all are at 90 % load",
     behaviour: |it| it.work(0.0),
-    has_queues: true,
+    threads: Some(4),
     load: Load::PerSecond(540.0),
     ..HEALTHY
 };
 
-pub(crate) static CASES: [Case; 12] = [
+pub(crate) static CASES: [Case; 13] = [
     HEALTHY,
     Case { name: "one upstream at a time pauses", behaviour: |it| it.paused(), ..HEALTHY },
     Case { name: "one of three is 25 times slower", behaviour: |it| it.slow(), ..HEALTHY },
@@ -131,6 +138,16 @@ pub(crate) static CASES: [Case; 12] = [
         behaviour: |it| it.work(2.0),
         clients: 200,
         ..LOADED
+    },
+    Case {
+        name: "20 are at 70 % load, and a third as fast for 5 s",
+        upstreams: 20,
+        clients: 20,
+        behaviour: |it| it.overloaded(),
+        threads: Some(1),
+        load: Load::PerSecond(280.0),
+        length: 120.0,
+        ..HEALTHY
     },
     Case { name: "all refuse a tenth of the calls", behaviour: |it| it.flaky(), ..HEALTHY },
 ];

@@ -1,6 +1,7 @@
 //! Runs a case with one kind of client, on tokio's paused time.
 
 use std::io;
+use std::ops::RangeInclusive;
 use std::pin::Pin;
 use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
 use std::time::Duration;
@@ -12,11 +13,8 @@ use tokio::time::{Instant, sleep, sleep_until, timeout};
 
 use crate::cases::{Case, Load, Reply, Request, exponential};
 
-const SEEDS: u64 = 5;
 /// A call that takes longer has failed.
 const DEADLINE: Duration = Duration::from_secs(10);
-/// The threads of an upstream that has a queue.
-const THREADS: usize = 4;
 
 /// Makes one call.
 pub(crate) type Client = Box<dyn Fn() -> Pin<Box<dyn Future<Output = Reply> + Send>>>;
@@ -56,7 +54,8 @@ pub(crate) struct World {
 
 struct State {
     random: Xoshiro256PlusPlus,
-    busy_until: Vec<[f64; THREADS]>,
+    /// For each thread of each upstream. An upstream without a queue has no entries.
+    busy_until: Vec<Vec<f64>>,
     outcome: Outcome,
 }
 
@@ -76,7 +75,7 @@ impl World {
         let request = Request { upstream, now, random: &mut state.random };
         let (mut latency, reply) = (self.case.behaviour)(request);
         let first_free = state.busy_until[upstream].iter_mut().min_by(|a, b| a.total_cmp(b));
-        if let Some(busy_until) = first_free.filter(|_| self.case.has_queues) {
+        if let Some(busy_until) = first_free {
             *busy_until = busy_until.max(now) + latency;
             latency = *busy_until - now;
         }
@@ -127,15 +126,16 @@ impl World {
 /// `client` also gets a seed for its own random choices.
 pub(crate) fn run(
     case: &'static Case,
+    seeds: RangeInclusive<u64>,
     client: impl Fn(Arc<World>, u64) -> Client,
 ) -> io::Result<Outcome> {
     let mut outcome = Outcome::default();
-    for seed in 1..=SEEDS {
+    for seed in seeds {
         let mut runtime = tokio::runtime::Builder::new_current_thread();
         outcome = runtime.enable_time().start_paused(true).build()?.block_on(async {
             let state = Mutex::new(State {
                 random: Xoshiro256PlusPlus::seed_from_u64(seed),
-                busy_until: vec![[f64::MIN; THREADS]; case.upstreams],
+                busy_until: vec![vec![f64::MIN; case.threads.unwrap_or(0)]; case.upstreams],
                 outcome,
             });
             let world = Arc::new(World { case, seed, start: Instant::now(), state });
