@@ -46,6 +46,11 @@ struct Upstreams {
 }
 
 impl Upstreams {
+    fn new(world: &World, case: &Case) -> Rc<Self> {
+        let free_at = RefCell::new(vec![vec![0.0; case.workers]; case.upstreams]);
+        Rc::new(Self { world: world.clone(), case: case.clone(), free_at })
+    }
+
     /// Returns whether the request has failed.
     async fn send(&self, number: usize) -> bool {
         let now = self.world.now();
@@ -74,8 +79,7 @@ impl Upstreams {
 async fn recovers(case: &Case, clients: usize) {
     let world = World::new(1);
     let sets = Vec::from_iter((0..clients).map(|_| world.set(case.upstreams)));
-    let free_at = RefCell::new(vec![vec![0.0; case.workers]; case.upstreams]);
-    let upstreams = Rc::new(Upstreams { world: world.clone(), case: case.clone(), free_at });
+    let upstreams = Upstreams::new(&world, case);
     let mean_time = case.service_time.start.midpoint(case.service_time.end);
     let rate = case.load * (case.upstreams * case.workers) as f64 / mean_time;
 
@@ -95,7 +99,7 @@ async fn recovers(case: &Case, clients: usize) {
     assert!(after <= 0.01, "{after} fail after {during}, with {clients} clients and {case:?}");
 }
 
-/// A timeout that is always the same.
+/// A time that is always the same.
 fn exactly(seconds: f64) -> Range<f64> {
     seconds..seconds.next_up()
 }
@@ -108,6 +112,22 @@ const SLOWDOWN: Case = Case {
     own_timeout: 1e3..2e3,
     fault: Fault::Slowdown,
 };
+
+#[tokio::test(start_paused = true)]
+async fn a_fleet_of_new_clients_does_not_overload_busy_upstreams() {
+    let (world, case) =
+        (World::new(1), Case { upstreams: 3, service_time: exactly(0.01), ..SLOWDOWN });
+    let sets = Vec::from_iter((0..300).map(|_| world.set(case.upstreams)));
+    let upstreams = Upstreams::new(&world, &case);
+    let calls = world.drive(&sets, 250.0, 12.0, |set| {
+        let upstreams = upstreams.clone();
+        async move {
+            let call = set.call_hedged(|number| upstreams.send(number), |failed| *failed);
+            timeout(DEADLINE / 10, call).await != Ok(Ok(false))
+        }
+    });
+    assert_eq!(calls.await.iter().filter(|(_, failed)| *failed).count(), 0);
+}
 
 #[tokio::test(start_paused = true)]
 async fn a_slowdown_passes() {
