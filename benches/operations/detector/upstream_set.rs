@@ -17,7 +17,9 @@ fn call(set: &UpstreamSet<u32, u32>, refusing: u32, threads: u64, calls: u64) ->
                 runtime.enable_time().build().map(|runtime| {
                     runtime.block_on(async {
                         for _ in 0..calls / threads {
-                            _ = black_box(set.call_hedged(ready, |number| *number < refusing).await);
+                            _ = black_box(
+                                set.call_hedged(ready, |number| *number < refusing).await,
+                            );
                         }
                     });
                 })
