@@ -97,6 +97,12 @@ impl Agent {
         if self.node().has_joined() { Ok(()) } else { Err(Problem::alone()) }
     }
 
+    /// Also fails while the member may have missed a grant, so that it calls no held lease free.
+    pub(crate) async fn require_current_view(&self) -> Result<(), Problem> {
+        self.require_joined().await?;
+        if self.node().has_current_view() { Ok(()) } else { Err(Problem::isolated()) }
+    }
+
     /// Fails until the agent is ready, and during a rejoin, when a running member may be missing
     /// from the list.
     pub(crate) async fn require_member_list(&self, unlisted: &NodeId) -> Result<(), Problem> {

@@ -82,9 +82,15 @@ impl Problem {
     }
 
     pub(crate) fn isolated() -> Self {
-        let message = "this member cannot reach a majority of the voters, so it does not know who \
-                       holds a lease: ask on another host, or run `gossipd doctor`";
+        let message = "this member cannot reach a majority of the voters or is behind their \
+                       decisions, so it does not know who holds a lease: ask on another host, or \
+                       run `gossipd doctor`";
         Self::new(StatusCode::SERVICE_UNAVAILABLE, "isolated", message)
+    }
+
+    /// Whether the agent cannot tell who holds a lease.
+    pub(crate) fn is_uninformed(&self) -> bool {
+        ["joining", "isolated"].contains(&&*self.error)
     }
 
     /// Whether the agent has not started yet, is cut off, or is about to end.

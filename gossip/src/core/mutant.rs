@@ -55,6 +55,10 @@ pub enum Mutant {
     ShortensAmnestyAtOnce,
     /// Nodes do not compare their histories.
     IgnoresOtherHistories,
+    /// News of the voters counts although the node lacks the views that were announced with it.
+    CountsNewsWithoutViews,
+    /// A node without a disk drops its view when it rejoins.
+    DropsViewAtRejoin,
 }
 
 thread_local! {

@@ -8,13 +8,18 @@ use std::time::Duration;
 use tokio::sync::oneshot;
 
 use super::level_waits::PAUSE_PER_WAIT;
-use crate::core::Node as Core;
-use crate::core::types::view::{Cause, Epoch};
+use crate::core::types::view::{Cause, Epoch, Subject};
+use crate::core::voting::verdict_requests::REQUESTS_MAX;
+use crate::core::{Node as Core, Now};
 use crate::{Incarnation, NodeId};
 
 /// For how many intervals a member must be missing from the list to count as absent. A member that
-/// has just joined elsewhere, or the view with its death, may still be on its way.
+/// has just joined elsewhere, or the view with its death, may still be on its way. A request for a
+/// verdict is repeated after the same time.
 const ABSENT_INTERVALS: u32 = 10;
+/// The least number of intervals between two batches of requests. A batch is as large as the voters
+/// can take, and they need about this long for it.
+const BATCH_INTERVALS: u32 = 3;
 
 /// How an incarnation has ended, as [`Node::wait_for_end`](crate::Node::wait_for_end) returns it.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -30,8 +35,8 @@ pub enum Ending {
     /// The member has restarted or rejoined since, as this incarnation. That one may have ended
     /// too.
     Restarted(Incarnation),
-    /// The member is not in the member list, and this node does not know why. It was forgotten, or
-    /// its end was long ago, or it has never joined.
+    /// The member is not in the member list, and nobody can give a verdict on it. Either the cluster
+    /// has no voters, or the incarnation is so high that no node can have had it.
     ///
     /// **This is not a proof of death.** Without voters, the member may be running on the other
     /// side of a partition, and may return in the same incarnation.
@@ -49,33 +54,57 @@ pub(crate) struct Request {
 #[derive(Debug, Default)]
 pub(super) struct EndWaits {
     /// Many callers may wait for the same incarnation, as when each job of a worker has a task.
-    waits: BTreeMap<(NodeId, Incarnation), Wait>,
+    waits: BTreeMap<Subject, Wait>,
     pause_until: Duration,
+    next_batch: Duration,
 }
 
 #[derive(Debug, Default)]
 struct Wait {
     answers: Vec<oneshot::Sender<Ending>>,
-    /// Since when this node has had the member list, without the member in it.
-    unlisted_since: Option<Duration>,
+    /// While this node has the member list without the member in it: when the member counts as
+    /// absent, or the request for a verdict is to be repeated.
+    absent_at: Option<Duration>,
 }
 
 impl EndWaits {
     pub(super) fn add(&mut self, core: &Core, now: Duration, request: Request) {
         let Request { member, incarnation, answer } = request;
-        let mut new = Wait::default();
-        if let Some(ending) = new.poll(core, now, &member, incarnation) {
+        let (subject, mut new) = (Subject { id: member, incarnation }, Wait::default());
+        if let Some(ending) = new.poll(core, now, &subject) {
             // The caller may have stopped waiting.
             _ = answer.send(ending);
             return;
         }
-        let answers = &mut self.waits.entry((member, incarnation)).or_insert(new).answers;
+        let answers = &mut self.waits.entry(subject).or_insert(new).answers;
         if answers.len() == answers.capacity() {
             answers.retain(|answer| !answer.is_closed());
             // So that the next scan is as far away as this one was long.
             answers.reserve(answers.len());
         }
         answers.push(answer);
+    }
+
+    /// Asks the voters about the members that have been absent longest. Only their verdict keeps an
+    /// incarnation from returning. The clock is read only if there are any waits.
+    pub(super) fn request_verdicts(&mut self, core: &mut Core, clock: impl FnOnce() -> Now) {
+        if self.waits.is_empty() {
+            return;
+        }
+        let (now, interval) = (clock(), core.config().interval());
+        if now.boot < self.next_batch {
+            return;
+        }
+        self.next_batch = now.boot + BATCH_INTERVALS * interval;
+        let is_due = |subject, wait: &Wait| {
+            wait.absent_at.is_some_and(|at| at <= now.boot) && core.can_request_verdict(subject)
+        };
+        let mut due = Vec::from_iter(self.waits.iter_mut().filter(|(it, wait)| is_due(*it, wait)));
+        due.sort_by_key(|(_, wait)| wait.absent_at);
+        for (subject, wait) in due.into_iter().take(REQUESTS_MAX) {
+            wait.absent_at = Some(now.boot + ABSENT_INTERVALS * interval);
+            core.request_verdict(now, subject);
+        }
     }
 
     /// Answers the waits that are over. The clock is read only if there are any waits.
@@ -87,8 +116,8 @@ impl EndWaits {
         if now < self.pause_until {
             return;
         }
-        self.waits.retain(|(member, incarnation), wait| {
-            if let Some(ending) = wait.poll(core, now, member, *incarnation) {
+        self.waits.retain(|subject, wait| {
+            if let Some(ending) = wait.poll(core, now, subject) {
                 wait.answers.drain(..).for_each(|answer| _ = answer.send(ending));
             }
             while wait.answers.pop_if(|answer| answer.is_closed()).is_some() {}
@@ -99,13 +128,8 @@ impl EndWaits {
 }
 
 impl Wait {
-    fn poll(
-        &mut self,
-        core: &Core,
-        now: Duration,
-        member: &NodeId,
-        incarnation: Incarnation,
-    ) -> Option<Ending> {
+    fn poll(&mut self, core: &Core, now: Duration, subject: &Subject) -> Option<Ending> {
+        let (member, incarnation) = (&subject.id, subject.incarnation);
         let tombstone = core.quorum().view().and_then(|view| view.tombstones.get(member));
         if let Some(tombstone) = tombstone.filter(|tombstone| tombstone.incarnation == incarnation)
         {
@@ -122,13 +146,12 @@ impl Wait {
         if core.announced_leave(member) == Some(incarnation) {
             return Some(Ending::Left);
         }
-        // A node that is cut off from the voters learns of no new members.
-        let is_cut_off = || core.voter_health().is_some_and(|voters| voters.may_fail().is_none());
-        if core.is_listed(member) || !core.knows_members(now) || is_cut_off() {
-            self.unlisted_since = None;
+        if core.is_listed(member) || !core.knows_members(now) || !core.has_current_view(now) {
+            self.absent_at = None;
             return None;
         }
-        let since = *self.unlisted_since.get_or_insert(now);
-        (now >= since + ABSENT_INTERVALS * core.config().interval()).then_some(Ending::Absent)
+        let absent_at = now + ABSENT_INTERVALS * core.config().interval();
+        let is_absent = now >= *self.absent_at.get_or_insert(absent_at);
+        (is_absent && !core.can_request_verdict(subject)).then_some(Ending::Absent)
     }
 }

@@ -47,8 +47,8 @@ pub(super) struct Feeds {
     views: Option<watch::Sender<Option<Arc<View>>>>,
     /// The state of the core that was last published.
     published: Option<Stamp>,
-    /// The newest view that holders were read from. A new incarnation without a disk starts with no
-    /// view, or with an older one.
+    /// The newest view that holders were read from. After a failed write, a new incarnation
+    /// starts with an older one.
     view: Option<(ClusterId, Epoch)>,
     pause_until: Duration,
     /// Whether the node has been ready. Until then it would be alone in its pools, and own every
@@ -119,6 +119,10 @@ impl Feeds {
     pub(super) fn refresh(&mut self, core: &Core, clock: impl FnOnce() -> Duration) {
         self.refresh_view(core);
         let Some(due) = self.due(core) else { return };
+        // A new view does not wait for the pause, because it may already count as current.
+        if self.view != core.view().map(|view| (view.cluster_id, view.epoch)) {
+            self.refresh_holders(core);
+        }
         let now = clock();
         if now < due {
             return;
@@ -155,8 +159,8 @@ impl Feeds {
         core.listed_count()
     }
 
-    /// This takes no scan, and so does not wait for the pause. A new incarnation without a disk
-    /// starts with no view, or with an older one.
+    /// This takes no scan, and so does not wait for the pause. After a failed write, a new
+    /// incarnation starts with an older view.
     fn refresh_view(&self, core: &Core) {
         if let Some(views) = &self.views
             && let Some(view) = core.quorum().view()

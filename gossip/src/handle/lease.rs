@@ -125,8 +125,9 @@ impl Node {
         Ok(wait.map(|wait| contact.explain(wait)))
     }
 
-    /// Who holds a lease. `None` if it is free, or if this node has no [`view`](Self::view). A
-    /// holder that [has ended](Holder::has_ended) is returned until the voters free its lease.
+    /// Who holds a lease. `None` if it is free, or if this node does not know of the grant, as can
+    /// happen while it has no [current view](Self::has_current_view). A holder that [has
+    /// ended](Holder::has_ended) is returned until the voters free its lease.
     ///
     /// # Errors
     ///

@@ -36,12 +36,15 @@ impl Node {
     /// is back before the voters declare it dead. So record the incarnation with each job that you
     /// assign, and reassign the job when this call returns.
     ///
-    /// A member that is not listed, and whose end is not known, is [`Absent`](Ending::Absent) after
-    /// ten intervals. That time counts only while this node has the member list, so the call keeps
-    /// waiting while this node joins or rejoins. Drop the future to cancel the wait.
+    /// **With voters, every ending is final**: that incarnation does not take part in the cluster
+    /// again. If the member is not listed for ten intervals and its end is not known, as after a
+    /// restart of all voters, this call asks the voters for a verdict. They declare the incarnation
+    /// dead unless they know a member of that name, but first give running members 50 intervals to
+    /// find them. The call keeps waiting while this node has no [current
+    /// view](Self::has_current_view). Drop the future to cancel the wait.
     ///
     /// **Without voters**, no member is declared dead. The call still reports a leave and a
-    /// restart, but a member that stays down is `Absent` only when it is
+    /// restart, but a member that stays down is [`Absent`](Ending::Absent) only when it is
     /// [forgotten](crate::ConfigBuilder::forget_after), after 15 minutes by default. Nodes can then
     /// differ about it.
     ///

@@ -101,7 +101,7 @@ use crate::{Event, NodeId, log};
 /// | [Identity, metadata and readiness](#identity-metadata-and-readiness) | [`id`](Self::id), [`addr`](Self::addr), [`set_metadata`](Self::set_metadata), [`set_ready`](Self::set_ready), [`set_draining`](Self::set_draining) |
 /// | [State and broadcasts](#state-and-broadcasts) | [`state`](Self::state), [`broadcast`](Self::broadcast) |
 /// | [Leases](#leases) | [`acquire`](Self::acquire), [`release`](Self::release), [`holder`](Self::holder), [`watch_holder`](Self::watch_holder) |
-/// | [Voters and verdicts](#voters-and-verdicts) | [`view`](Self::view), [`verdict`](Self::verdict), [`quorum_status`](Self::quorum_status), [`is_cut_off`](Self::is_cut_off), [`voter_health`](Self::voter_health), [`change_voters`](Self::change_voters) |
+/// | [Voters and verdicts](#voters-and-verdicts) | [`view`](Self::view), [`verdict`](Self::verdict), [`quorum_status`](Self::quorum_status), [`is_cut_off`](Self::is_cut_off), [`has_current_view`](Self::has_current_view), [`voter_health`](Self::voter_health), [`change_voters`](Self::change_voters) |
 /// | [Handover](#handover) | [`hand_over`](Self::hand_over), [`inherited_leases`](Self::inherited_leases) |
 /// | [Exit notices](#exit-notices) | [`begin_external_work`](Self::begin_external_work) |
 /// | [Clocks](#clocks) | [`clock`](Self::clock) |

@@ -74,10 +74,25 @@ impl Node {
     /// heartbeat intervals without such news, which is 2 s by default. The call reads the clocks,
     /// so it is true at once after a longer pause.
     ///
+    /// After a start, a pause or a partition, it stays true until the node has also caught up with
+    /// the voters' decisions. A node whose disk hangs, or whose release is outdated, cannot do that.
+    /// It is not cut off, because the voters do not declare it dead, but it has no [current
+    /// view](Self::has_current_view).
+    ///
     /// The voters may declare this node dead sooner. Only a [lease](Self::acquire) excludes that
     /// two nodes do the same work.
     pub fn is_cut_off(&self) -> bool {
         self.shared.shared_status.is_cut_off()
+    }
+
+    /// Whether this node has [joined](Self::has_joined), and has every decision that the voters had
+    /// made when it last had news of them. That news is at most 20 heartbeat intervals old, which is
+    /// 2 s by default. A node that knows of no voters has no decisions to miss.
+    ///
+    /// Check it before and after you ask for a lease's [`holder`](Self::holder), if you need to tell
+    /// a free lease from one that this node knows nothing about.
+    pub fn has_current_view(&self) -> bool {
+        self.has_joined() && self.shared.shared_status.has_current_view()
     }
 
     /// How long this node stays in quorum, by its own clocks, if no further lease renewal arrives.

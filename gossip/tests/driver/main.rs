@@ -6,6 +6,7 @@
 mod allocation;
 mod clocks;
 mod common;
+mod current_view;
 mod endings;
 mod first_node;
 mod flood;

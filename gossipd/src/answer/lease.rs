@@ -12,6 +12,9 @@ use crate::clock::{Moment, seconds};
 #[derive(Debug, Clone, Serialize, Deserialize)]
 pub(crate) struct Leases {
     pub(crate) leases: Vec<Lease>,
+    /// Whether the member has no current view, so that the list may be out of date.
+    #[serde(default)]
+    pub(crate) last_known: bool,
     /// How long a lease lasts without renewal by the voters, in seconds. Null before there are any.
     pub(crate) length: Option<f64>,
     /// The leases that a client of this agent waits for, and that none holds here.

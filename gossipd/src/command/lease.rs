@@ -125,10 +125,12 @@ impl Lease {
                     return Err(Failure::Refused(Problem::joining()));
                 } else if own.alone {
                     return Err(Failure::Refused(Problem::alone()));
-                } else if own.cut_off && own.epoch.is_none() {
-                    return Err(Failure::Refused(Problem::isolated()));
                 }
                 let answer = shell.agent().await?.get("/v1/leases").await?;
+                let Leases { leases, last_known, .. } = answer.parse()?;
+                if last_known && leases.is_empty() {
+                    return Err(Failure::Refused(Problem::isolated()));
+                }
                 shell.print(&answer, |leases| table(&leases).to_string())?;
             }
             Self::Check { name } => return check::run(shell, &name).await,
@@ -139,8 +141,9 @@ impl Lease {
     }
 }
 
-fn table(Leases { leases, .. }: &Leases) -> Table {
-    let mut table = Table::new(&["lease", "holder", "token"]);
+fn table(Leases { leases, last_known, .. }: &Leases) -> Table {
+    let holder = if *last_known { "last known holder" } else { "holder" };
+    let mut table = Table::new(&["lease", holder, "token"]);
     for lease in leases {
         let holder = format!("{}{}", lease.owner, if lease.ended { " (ended)" } else { "" });
         table.row([&lease.lease as &dyn std::fmt::Display, &holder, &lease.token]);

@@ -26,15 +26,21 @@ const LINES: &str = "application/x-ndjson";
 
 pub(super) async fn leases(ToRead(agent): ToRead) -> Result<Json<Leases>, Problem> {
     let awaited_here = agent.client_leases().awaited();
+    let last_known = !agent.node().has_current_view();
     let Some(view) = agent.node().view().await? else {
-        return Ok(Json(Leases { leases: Vec::new(), length: None, awaited_here }));
+        return Ok(Json(Leases { leases: Vec::new(), last_known, length: None, awaited_here }));
     };
     let mut leases = Vec::new();
     for (name, ..) in view.leases() {
         leases.extend(describe_unless_ended(&agent, &view, name).await?);
     }
     agent.client_leases().refuse_if_handing_over()?;
-    Ok(Json(Leases { leases, length: Some(view.lease_length().as_secs_f64()), awaited_here }))
+    Ok(Json(Leases {
+        leases,
+        last_known,
+        length: Some(view.lease_length().as_secs_f64()),
+        awaited_here,
+    }))
 }
 
 /// The parameters for reading a lease.
@@ -58,11 +64,16 @@ pub(super) async fn lease(
             hold.feed_watchdog();
         }
     }
+    let is_current = agent.require_current_view().await;
     let lease = match agent.node().view().await? {
         Some(view) => describe_unless_ended(&agent, &view, &name).await?,
         None => None,
     };
     agent.client_leases().refuse_if_handing_over()?;
+    // A client's own grant has ended if this member does not know of it.
+    if lease.is_none() && check.token.is_none() {
+        is_current?;
+    }
     lease.map(Json).ok_or_else(|| not_held(&name))
 }
 
@@ -232,9 +243,12 @@ pub(super) async fn give_back(
         return answer(true);
     }
     let Some(hold) = hold else {
+        let is_current = agent.require_current_view().await;
         let view = agent.node().view().await?;
-        let (holder, _) =
-            view.as_ref().and_then(|view| view.holder(&name)).ok_or_else(|| not_held(&name))?;
+        let Some((holder, _)) = view.as_ref().and_then(|view| view.holder(&name)) else {
+            is_current?;
+            return Err(not_held(&name));
+        };
         let message = format!("lease \"{name}\" is held on {}: ask the agent there", holder.id);
         return Err(Problem::new(StatusCode::CONFLICT, "elsewhere", message));
     };

@@ -96,16 +96,16 @@ pub(super) async fn holder(
         unknown,
     };
     if !params.watch.0 {
-        if agent.node().is_cut_off() {
-            return Err(Problem::isolated());
-        }
-        return Ok(Json(describe(agent.node().holder(&name).await?, false)).into_response());
+        agent.require_current_view().await?;
+        let holder = agent.node().holder(&name).await?;
+        agent.require_current_view().await?;
+        return Ok(Json(describe(holder, false)).into_response());
     }
     let (mut holders, format) = (agent.node().watch_holder(&name).await?, watcher.format);
     watcher.stream(params.keepalive.0, async move |out| {
         let mut sent = None;
         while !matches!(timeout(CONTACT_CHECK_PERIOD, holders.next()).await, Ok(Err(_))) {
-            let unknown = agent.node().is_cut_off();
+            let unknown = !agent.node().has_current_view();
             let latest = (holders.current().filter(|_| !unknown), unknown);
             if sent.as_ref() == Some(&latest) {
                 continue;
@@ -120,7 +120,7 @@ pub(super) async fn holder(
     })
 }
 
-/// How often a watch on a holder looks whether the member is cut off, which no event reports.
+/// How often a watch on a holder looks whether the view is current, which no event reports.
 const CONTACT_CHECK_PERIOD: Duration = Duration::from_millis(250);
 
 fn peers<'a>(node: &Node, peers: impl Iterator<Item = &'a pool::Peer>) -> Peers {

@@ -1,6 +1,7 @@
 //! An agent's statuses in each state of contact, compared with the table in the reference.
 
 use std::io::Write as _;
+use std::process::Command;
 
 use crate::agents::{Agent, eventually};
 
@@ -63,7 +64,31 @@ fn each_state_is_as_the_reference_says() {
         eventually("n1 misses the voters", || status(&n1, &["holder", "job"]) != 0);
         check(&n1, "joined | lost");
         assert_eq!(n1.get("/v1/self")["cut_off"], true);
+        assert!(n1.ask(&["lease", "list"]).to_lowercase().contains("last known holder"));
     }
+}
+
+/// The voters give no verdict on such a member, so it is not cut off.
+#[test]
+fn an_agent_whose_disk_hangs_does_not_call_a_lease_free() {
+    let n1 = Agent::start("n1", None, &["--voters", "n1"]);
+    let n2 = Agent::start("n2", Some(&n1), &[]);
+    eventually("n2 has a view", || status(&n2, &["holder", "job"]) == 1);
+    // A write to a FIFO blocks, because nobody reads it.
+    let (fifo, temporary) = (n2.dir().join("fifo"), n2.dir().join("data/state.tmp"));
+    assert!(Command::new("mkfifo").arg(&fifo).status().expect("there is mkfifo").success());
+    eventually("a moment without a write", || std::fs::hard_link(&fifo, &temporary).is_ok());
+
+    let mut held = n1.connect();
+    held.write_all(b"POST /v1/leases/job?id=x HTTP/1.1\r\nHost: localhost\r\n\r\n")
+        .expect("the agent reads");
+    eventually("n2 is behind, but in contact", || {
+        status(&n2, &["holder", "job"]) == 69 && n2.get("/v1/self")["cut_off"] == false
+    });
+    assert_eq!(n2.status("GET", "/v1/leases/job"), (503, "isolated".to_owned()));
+    assert_eq!(n2.get("/v1/leases")["last_known"], true);
+    assert_eq!(status(&n2, &["lease", "list"]), 69);
+    assert_eq!(status(&n2, &["lease", "check", "job"]), 1);
 }
 
 /// The core of such an agent takes itself for the first node.

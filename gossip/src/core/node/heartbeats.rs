@@ -79,7 +79,8 @@ impl Node {
             self.handle_peer_clock(at, heartbeat, sent, items);
             if let Some(Survey { contact: Some(contact), .. }) = &heartbeat.survey {
                 let written = written_after(&self.cx, heartbeat, sent);
-                self.voting.on_contact(contact, heartbeat.interval.get(), written);
+                let (voting, env) = self.voting_and_surroundings();
+                voting.on_contact(&env, (at, heartbeat), contact, written);
             }
             if let Some(voucher) = &heartbeat.voucher {
                 let (voting, mut env) = self.voting_and_surroundings();

@@ -78,14 +78,21 @@ impl Node {
     ///
     /// The node keeps its settings, seeds, address, metadata, key/value state, counters and rejoin
     /// backoff, what it has learnt about its links, its raised suspicion levels, and its vote if it
-    /// has a store. It learns the members anew. It holds and wants no leases, so
+    /// has a store. Without a storage it keeps its view too, and starts in a higher incarnation if
+    /// that view [demands it](Durable::begins_at). It learns the members anew. It holds and wants no leases, so
     /// [acquire](Self::acquire) them again. Output that was not drained is dropped.
     pub fn rejoin(&mut self, now: Now, setup: RejoinSetup) {
         self.health
             .handle_local_pause(now.boot.saturating_sub(self.cx.now.boot), self.cx.config.interval);
         self.flaps.note_rejoin(&self.cx);
         self.publish_flapping();
-        let RejoinSetup { incarnation, storage, durable } = setup;
+        let RejoinSetup { mut incarnation, storage, mut durable } = setup;
+        // A process does not go back to an earlier view (E6), unless its own is of another history.
+        let has_storage = storage != StorageId::default();
+        if !has_storage && !self.quorum().is_diverged() && !mutant!(DropsViewAtRejoin) {
+            durable.view = self.quorum().view().cloned();
+            incarnation = durable.begins_at(incarnation);
+        }
         let setup = Setup {
             config: self.cx.config.clone(),
             // The boot id stays, because it identifies the process.

@@ -39,6 +39,7 @@ impl Node {
         self.note_restored(view, before);
         let (voting, mut env) = self.voting_and_surroundings();
         voting.disseminate_view(&mut env, view, before, decided_here);
+        voting.regain_contact(&env);
         if before.is_none_or(|before| before.voter_config.since != view.voter_config.since) {
             self.update_neighbours();
             self.clocks.refresh(&self.cx, &self.detection, Some(view));

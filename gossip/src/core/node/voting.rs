@@ -3,9 +3,10 @@
 use std::time::Duration;
 
 use super::Node;
-use crate::core::consensus::quorum::Durable;
+use crate::core::consensus::quorum::{Durable, Subject};
 use crate::core::events::event::Refusal;
 use crate::core::types::time::Now;
+use crate::core::voting::status::currency::VoterContact;
 use crate::core::voting::{Effect, LeaveStep, Surroundings, Voting};
 
 impl Node {
@@ -35,11 +36,39 @@ impl Node {
         self.voting.retry_write()
     }
 
-    /// Until when, on the `boot` clock, a majority of the voters counts as within reach, unless
-    /// this node or its neighbours hear them again. It is zero if this incarnation has had no news
-    /// of them, and `None` without a view.
-    pub fn reaches_voters_until(&self) -> Option<Duration> {
-        self.voting.reaches_voters_until()
+    /// Whether this node knows of voters, and is out of contact with a majority of them. `now` is a
+    /// reading of the `boot` clock.
+    ///
+    /// News of the voters counts only once this node has the views that were announced with it,
+    /// unless its disk hangs or its release is outdated.
+    pub fn is_cut_off(&self, now: Duration) -> bool {
+        self.voter_contact().is_cut_off(now, self.voting.quorum_status())
+    }
+
+    /// Whether this node has the views that the voters had decided when it last had news of them,
+    /// and is not [cut off](Self::is_cut_off). Only then is a lease that its view lacks free. It is
+    /// also true if the node knows of no voters.
+    pub fn has_current_view(&self, now: Duration) -> bool {
+        self.voter_contact().has_current_view(now, self.voting.quorum_status())
+    }
+
+    pub(crate) fn voter_contact(&self) -> VoterContact {
+        self.voting.voter_contact(&self.cx, &self.membership)
+    }
+
+    /// Whether there are voters, and they can be asked for a verdict on this incarnation.
+    #[cfg_attr(feature = "internals", visibility::make(pub))]
+    pub(crate) fn can_request_verdict(&self, subject: &Subject) -> bool {
+        self.voting.can_request_verdict(subject)
+    }
+
+    /// Asks the voters for a verdict on an incarnation whose name they may not list. The request may
+    /// be lost, so repeat it until the view has a tombstone.
+    #[cfg_attr(feature = "internals", visibility::make(pub))]
+    pub(crate) fn request_verdict(&mut self, now: Now, subject: &Subject) {
+        if self.begin_command(now).is_ok() {
+            self.with_voting(|voting, env| voting.request_verdict(env, subject));
+        }
     }
 
     /// Runs voting when its timer is due, or an opinion has changed.
@@ -61,6 +90,9 @@ impl Node {
         }
         self.with_voting(Voting::tick);
         self.update_verdicts();
+        let is_ready = self.is_ready();
+        let (voting, env) = self.voting_and_surroundings();
+        voting.tick_contact(&env, is_ready);
         if let Some(view) = self.quorum().view().cloned() {
             self.offer_to_voting(|voting, env| voting.update_voter_health(env, &view));
             self.offer_to_voting(|voting, env| voting.update_cluster_version(env, &view));

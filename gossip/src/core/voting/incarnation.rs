@@ -20,6 +20,7 @@ impl Voting {
     /// Takes over what the previous incarnation of this process knew about its start.
     pub(crate) fn inherit_start(&mut self, previous: &Self) {
         self.quorum.inherit(&previous.quorum);
+        self.currency.inherit(&previous.currency, previous.view().is_some());
     }
 
     /// Steps down, because another node has refused this incarnation.

@@ -87,6 +87,7 @@ impl Voting {
     }
 
     fn deliver_quorum(&mut self, env: &Surroundings<'_>, sender: Recipient, envelope: &Envelope) {
+        self.note_verdict_request(env, envelope);
         let (quorum, observations) = self.quorum_and_observations(env);
         quorum.handle_message(env.cx.now, &observations, sender, envelope);
     }
@@ -179,6 +180,7 @@ impl Voting {
             self.quorum.handle_epoch(peer_recipient(env.detection, at), heartbeat.epoch);
         }
         self.note_uptime(env, at, heartbeat);
+        self.regain_contact(env);
     }
 
     /// Warns a node of another cluster that has the name of a voter in this one (I5).

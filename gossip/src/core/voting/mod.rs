@@ -10,6 +10,7 @@
 
 mod auto_voters;
 mod batches;
+mod contact;
 mod dissemination;
 mod histories;
 mod incarnation;
@@ -20,6 +21,7 @@ mod requests;
 mod restorations;
 pub(crate) mod status;
 mod store;
+pub(crate) mod verdict_requests;
 mod verdicts;
 mod view_tree;
 mod voter_leave;
@@ -33,6 +35,7 @@ use self::auto_voters::AutoVoters;
 use self::batches::Batches;
 use self::restorations::Restorations;
 use self::store::StoreState;
+use self::verdict_requests::VerdictRequests;
 use self::view_tree::ViewTree;
 pub(crate) use self::voter_leave::LeaveStep;
 use self::voter_leave::VoterLeave;
@@ -49,6 +52,7 @@ use crate::core::types::identity::Incarnation;
 use crate::core::types::time::Now;
 use crate::core::types::view::{Subject, View};
 use crate::core::voting::status::cluster_version::VersionUpgrade;
+use crate::core::voting::status::currency::Currency;
 use crate::core::voting::status::verdicts::Verdicts;
 use crate::core::voting::status::voter_monitor::VoterMonitor;
 
@@ -60,6 +64,8 @@ const TIMER_GAP_MIN: Duration = Duration::from_millis(1);
 pub(crate) struct Voting {
     quorum: Quorum,
     verdicts: Verdicts,
+    currency: Currency,
+    verdict_requests: VerdictRequests,
     restorations: Restorations,
     health: VoterMonitor,
     auto_voters: AutoVoters,
@@ -110,6 +116,8 @@ impl Voting {
         Self {
             verdicts: Verdicts::new(quorum.view().map(|view| view.epoch)),
             quorum,
+            currency: Currency::default(),
+            verdict_requests: VerdictRequests::default(),
             restorations: Restorations::default(),
             health: VoterMonitor::default(),
             auto_voters: AutoVoters::default(),
@@ -162,6 +170,7 @@ impl Voting {
         {
             self.quorum.poll_voters(env.detection.schedule.seq().wrapping_add(env.cx.instance.0));
         }
+        self.tick_verdict_requests(env);
         self.quorum.vouch_for_self(env.cx.now.into());
         self.handle_timeout(env);
     }

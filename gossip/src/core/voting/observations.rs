@@ -3,6 +3,7 @@
 use std::time::Duration;
 
 use super::restorations::Restorations;
+use super::verdict_requests::VerdictRequests;
 use super::{Surroundings, Voting};
 use crate::core::budget::Work;
 use crate::core::consensus::quorum::{Observation, Observations, Quorum, Subject};
@@ -22,6 +23,7 @@ pub(super) struct LocalObservations<'a> {
     detection: &'a Detection,
     mass_failure: &'a MassFailure,
     restorations: &'a Restorations,
+    verdict_requests: &'a VerdictRequests,
     /// Whether unreachable members are suspects. Without a majority, polling about them would only
     /// cause traffic.
     judges_unreachable: bool,
@@ -47,6 +49,7 @@ impl Voting {
             detection,
             mass_failure,
             restorations: &self.restorations,
+            verdict_requests: &self.verdict_requests,
             judges_unreachable,
         };
         (&mut self.quorum, observations)
@@ -106,8 +109,9 @@ impl LocalObservations<'_> {
 impl Observations for LocalObservations<'_> {
     fn sight(&self, subject: &Subject) -> Option<Observation> {
         let Some(peer) = self.observed(&subject.id) else { return self.swept(subject) };
-        // Observations of an earlier incarnation say nothing about this one.
-        if peer.incarnation < subject.incarnation {
+        // The silence of an earlier incarnation says nothing about this one. Its heartbeats count,
+        // because a verdict on this one would end it too (D8).
+        if peer.incarnation < subject.incarnation && !peer.is_trusted() {
             return None;
         }
         let now = self.cx.now.boot;
@@ -144,6 +148,7 @@ impl Observations for LocalObservations<'_> {
             }
         }
         suspects.extend_from_slice(self.membership.superseded());
+        suspects.extend(self.verdict_requests.suspects(self.cx, self.membership));
         suspects
     }
 

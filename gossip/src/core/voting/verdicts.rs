@@ -1,7 +1,6 @@
 //! The verdicts on members, and which voters are in touch.
 
 use std::sync::Arc;
-use std::time::Duration;
 
 use super::{Surroundings, Voting};
 use crate::core::context::Context;
@@ -11,7 +10,6 @@ use crate::core::failure_detection::known_cluster::KnownCluster;
 use crate::core::membership::Membership;
 use crate::core::types::identity::{Key, NodeId};
 use crate::core::types::view::View;
-use crate::wire::Contact;
 
 impl Voting {
     /// What follows from the member list, this node's opinions and the view together.
@@ -76,15 +74,5 @@ impl Voting {
             self.verdicts.report_decided(env.cx, env.membership, view, before.map(Arc::as_ref));
         }
         self.verdicts.report_changes(env.cx, env.membership, view);
-    }
-
-    /// When each voter was last known to be alive, for a heartbeat.
-    pub(crate) fn write_contact(&self, interval: Duration, now: Duration) -> Option<Contact> {
-        self.verdicts.contacts.report(interval, now)
-    }
-
-    /// Merges the same from a peer's heartbeat, which was `written` no earlier than that.
-    pub(crate) fn on_contact(&mut self, contact: &Contact, interval: Duration, written: Duration) {
-        self.verdicts.contacts.merge(contact, interval, written);
     }
 }

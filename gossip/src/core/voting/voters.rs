@@ -1,7 +1,6 @@
 //! Who the voters are, how they are, and which cluster version they can support.
 
 use std::net::SocketAddr;
-use std::time::Duration;
 
 use super::{Surroundings, Voting};
 use crate::core::context::Context;
@@ -16,10 +15,6 @@ use crate::core::voting::status::voter_monitor::HealthSources;
 impl Voting {
     pub(crate) fn is_voter(&self, cx: &Context) -> bool {
         self.view().is_some_and(|view| view.voter_config.vouches(&cx.identity.storage))
-    }
-
-    pub(crate) fn reaches_voters_until(&self) -> Option<Duration> {
-        self.verdicts.majority_until
     }
 
     /// The current and next voters or, before bootstrap, the initial voters.

@@ -18,12 +18,12 @@ use tokio::time::{Timeout, timeout};
 pub use self::end_cause::EndCause;
 pub(crate) use self::lease_cell::LeaseCell;
 use super::clock::Clocks;
-use super::contact::VoterContact;
 use super::state_feed::StateFeed;
 use crate::core::clocks::Clock;
 use crate::core::consensus::quorum::{Moment, StorageState};
 use crate::core::types::quorum_status::QuorumStatus;
 use crate::core::types::time::Now;
+use crate::core::voting::status::currency::VoterContact;
 
 /// The shared state; one per node.
 #[derive(Debug)]
@@ -104,7 +104,7 @@ impl SharedStatus {
         let mut published = self.lock();
         published.until = Moment::default();
         published.clock = None;
-        published.voter_contact = VoterContact::Lost;
+        published.voter_contact = VoterContact::default();
     }
 
     /// The estimate of the cluster time, and a clock reading to evaluate it with.
@@ -128,10 +128,19 @@ impl SharedStatus {
 
     /// Whether the node knows of voters, and is not in contact with them now.
     pub(crate) fn is_cut_off(&self) -> bool {
+        self.judge_contact(VoterContact::is_cut_off)
+    }
+
+    /// Whether the node's view is current now, or it knows of no voters.
+    pub(crate) fn has_current_view(&self) -> bool {
+        self.judge_contact(VoterContact::has_current_view)
+    }
+
+    fn judge_contact(&self, judge: fn(VoterContact, Duration, QuorumStatus) -> bool) -> bool {
         let quorum_status = self.quorum_status();
         let mut published = self.lock();
         let now = published.read(&self.clocks);
-        published.voter_contact.at(now.boot, quorum_status).is_cut_off()
+        judge(published.voter_contact, now.boot, quorum_status)
     }
 
     /// How long the node stays in quorum without further vouchers. `None` if it is not in quorum.

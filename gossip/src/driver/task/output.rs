@@ -14,10 +14,10 @@ impl Task {
     pub(super) fn drain_core(&mut self) -> Option<StopReason> {
         let barred = self.wrong_clock.bars(self.core.is_clock_off(), self.clocks.boot());
         self.leases.bar(&mut self.core, barred);
-        // This comes first: lease handles must be invalid before other nodes learn that the leases
+        self.end_waits.request_verdicts(&mut self.core, || self.clocks.now());
+        // Lease handles must be invalid before other nodes learn that the leases
         // are free (T1).
         self.leases.reconcile(&mut self.core);
-        self.publisher.publish_voter_contact(&self.core, || self.clocks.boot());
         // The write starts before anything is sent. The core holds back messages that depend on it
         // until it succeeds.
         if self.writer.is_idle()
@@ -44,6 +44,8 @@ impl Task {
             self.feeds.handle_ready();
         }
         self.feeds.refresh(&self.core, || self.clocks.boot());
+        // The watches on holders must have a view before it is called current.
+        self.publisher.publish_voter_contact(&self.core);
         self.level_waits.refresh(&self.core, || self.clocks.boot());
         self.end_waits.refresh(&self.core, || self.clocks.boot());
         // Key/value state precedes the events, so that a subscriber that reacts to one does not

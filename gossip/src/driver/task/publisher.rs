@@ -1,14 +1,14 @@
 //! Publishes the core's events and status to the handles.
 
 use std::sync::Arc;
-use std::time::Duration;
 
 use tokio::sync::{broadcast, watch};
 
 use crate::Event;
 use crate::core::Node as Core;
 use crate::core::types::view::ClusterId;
-use crate::driver::contact::{MemberContact, VoterContact};
+use crate::core::voting::status::currency::VoterContact;
+use crate::driver::contact::MemberContact;
 use crate::driver::error::StopReason;
 use crate::driver::shared_status::SharedStatus;
 
@@ -42,14 +42,14 @@ impl Publisher {
         shared_status: Arc<SharedStatus>,
         core: &Core,
     ) -> Self {
-        let voter_contact = VoterContact::at_start(core);
+        let voter_contact = core.voter_contact();
         shared_status.publish_voter_contact(voter_contact);
         Self { shared_status, events, status, core_revision: 0, voter_contact }
     }
 
     /// Publishes the contact with the voters, if it has changed.
-    pub(super) fn publish_voter_contact(&mut self, core: &Core, clock: impl FnOnce() -> Duration) {
-        let contact = self.voter_contact.updated(core, clock);
+    pub(super) fn publish_voter_contact(&mut self, core: &Core) {
+        let contact = core.voter_contact();
         if contact != self.voter_contact {
             self.voter_contact = contact;
             self.shared_status.publish_voter_contact(contact);

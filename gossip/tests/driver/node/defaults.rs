@@ -100,8 +100,8 @@ async fn a_node_that_is_cut_off_names_neither_itself_as_holder_nor_a_newcomer_as
     assert!(
         timeout(20 * SECOND, nodes[3].wait_for_end(&id("newcomer"), incarnation)).await.is_err()
     );
-    let absent = nodes[0].wait_for_end(&id("nobody"), Incarnation::FIRST).await?;
-    assert_eq!(absent, gossip::member::Ending::Absent);
+    let ending = nodes[0].wait_for_end(&id("nobody"), Incarnation::FIRST).await?;
+    assert_matches!(ending, gossip::member::Ending::Dead { .. });
     Ok(())
 }
 

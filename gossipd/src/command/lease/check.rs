@@ -64,7 +64,10 @@ async fn ask(
     let ask = async || Ok((Moment::now(), shell.agent().await?.get(&path).await?));
     let (asked, lease) = match deadline.retry(ask).await {
         Ok((asked, answer)) => (asked, Some(answer.parse::<Lease>()?)),
-        Err(Failure::Refused(problem)) if problem.is_not_found() => (Moment::now(), None),
+        // A member that knows of no holder is not the holder itself.
+        Err(Failure::Refused(problem)) if problem.is_not_found() || problem.is_uninformed() => {
+            (Moment::now(), None)
+        }
         Err(failure) => return Err(failure),
     };
     if shell.json {

@@ -133,6 +133,11 @@ impl<R: Register> Quorum<R> {
         self.cx.diverged
     }
 
+    /// Whether the cluster version is one that this release does not support.
+    pub(crate) fn is_outdated(&self) -> bool {
+        self.cx.outdated
+    }
+
     /// Ends this node's leases, and its voting and vouching, for the rest of the incarnation.
     pub(crate) fn set_diverged(&mut self) {
         self.cx.diverged = true;

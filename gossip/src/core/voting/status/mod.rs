@@ -2,6 +2,7 @@
 //! voters and the cluster version.
 
 pub(crate) mod cluster_version;
+pub(crate) mod currency;
 pub(crate) mod verdicts;
 pub(crate) mod voter_choice;
 pub(crate) mod voter_monitor;

@@ -18,6 +18,13 @@ pub(crate) struct Notes {
     pub(crate) clock: PeerClock,
 }
 
+impl Notes {
+    /// The newest view that the peer has stored, unless that belongs to another history.
+    pub(crate) fn announced_epoch(&self) -> Option<Epoch> {
+        self.views.stored.filter(|_| !self.history.differs())
+    }
+}
+
 /// Which views a peer has, and whether it gets the next ones from this node.
 #[derive(Debug, Clone, Default)]
 pub(crate) struct Views {

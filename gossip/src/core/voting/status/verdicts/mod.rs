@@ -28,6 +28,17 @@ use crate::core::types::view::{Cause, Epoch, Tombstone, View};
 /// members alive for longer.
 pub(crate) const IN_TOUCH_INTERVALS: u32 = 20;
 
+/// The latest news of a majority of the voters.
+#[derive(Debug, Clone, Copy)]
+pub(crate) struct News {
+    /// Until when it keeps them in touch.
+    pub(crate) until: Duration,
+    /// The newest view that was announced with it.
+    pub(crate) epoch: Option<Epoch>,
+    /// The epoch at which their configuration began.
+    pub(crate) voter_config: Epoch,
+}
+
 #[derive(Debug, Clone, Default)]
 pub(crate) struct Verdicts {
     estimates: Estimates,
@@ -38,9 +49,8 @@ pub(crate) struct Verdicts {
     pub(crate) contacts: Contacts,
     /// The voters that were in touch at the last update.
     pub(crate) in_touch: InTouch,
-    /// Until when a majority of the voters counts as in touch. It is zero until they have been
-    /// heard, and `None` without a view.
-    pub(crate) majority_until: Option<Duration>,
+    /// For how long news of a voter counts.
+    window: Duration,
 }
 
 impl Verdicts {
@@ -122,7 +132,8 @@ impl Verdicts {
         if dirty.all {
             self.estimates.mark_all_dirty();
         }
-        let in_touch = self.voters_in_touch(cx, detection, view);
+        self.collect_news(cx, detection, view);
+        let in_touch = self.contacts.since(cx.now.boot.saturating_sub(self.window));
         self.in_touch = in_touch;
         let shared = SharedInputs {
             in_touch,
@@ -162,21 +173,20 @@ impl Verdicts {
         self.estimates.mark_dirty(doubted_by(detection));
     }
 
-    /// The voters known to have been alive recently, including this node if it is one. Called once
-    /// per interval.
-    fn voters_in_touch(&mut self, cx: &Context, detection: &Detection, view: &View) -> InTouch {
+    /// Notes when the voters among the peers were last alive. That includes this node if it is one.
+    pub(crate) fn collect_news(&mut self, cx: &Context, detection: &Detection, view: &View) {
         let now = cx.now.boot;
         self.contacts.set_voters(view.voter_config.since, view.voter_config.voters.len());
         for (at, (storage, name)) in view.voter_config.voters.iter().enumerate() {
             // A vote belongs to a storage id (I3), so a node with the voter's name and other
             // storage does not count.
             if *storage == cx.identity.storage {
-                self.contacts.note_alive(at, now);
+                self.contacts.note_alive(at, now, Some(view.epoch));
             } else if let Some(peer) = detection.peers().get(name.key())
                 && peer.storage == *storage
                 && let Some(alive_at) = detection.acknowledged_at(peer, cx.config.interval)
             {
-                self.contacts.note_alive(at, alive_at);
+                self.contacts.note_alive(at, alive_at, peer.notes.announced_epoch());
             }
         }
         // Reports travel at the other nodes' heartbeat intervals.
@@ -184,11 +194,16 @@ impl Verdicts {
         for peer in detection.trusted() {
             slowest = slowest.max(peer.silence.detector.interval());
         }
-        let window = cx.deaf_after.min(IN_TOUCH_INTERVALS * slowest);
-        // A change of the voters drops the reports, but does not cut this node off.
-        let reported = self.contacts.majority_alive_at().map_or(Duration::ZERO, |at| at + window);
-        self.majority_until = self.majority_until.max(Some(reported));
-        self.contacts.since(now.saturating_sub(window))
+        self.window = cx.deaf_after.min(IN_TOUCH_INTERVALS * slowest);
+    }
+
+    pub(crate) fn latest_news(&self) -> Option<News> {
+        let (alive_at, epoch) = self.contacts.majority()?;
+        Some(News {
+            until: alive_at + self.window,
+            epoch,
+            voter_config: self.contacts.voter_config()?,
+        })
     }
 
     /// The members whose estimate may differ from the common one, sorted. A full round covers all
