@@ -59,6 +59,8 @@ pub enum Mutant {
     CountsNewsWithoutViews,
     /// A node without a disk drops its view when it rejoins.
     DropsViewAtRejoin,
+    /// A voter suspects an incarnation although it hears an earlier one of that name.
+    IgnoresEarlierIncarnations,
 }
 
 thread_local! {

@@ -111,7 +111,9 @@ impl Observations for LocalObservations<'_> {
         let Some(peer) = self.observed(&subject.id) else { return self.swept(subject) };
         // The silence of an earlier incarnation says nothing about this one. Its heartbeats count,
         // because a verdict on this one would end it too (D8).
-        if peer.incarnation < subject.incarnation && !peer.is_trusted() {
+        if peer.incarnation < subject.incarnation
+            && (!peer.is_trusted() || mutant!(IgnoresEarlierIncarnations))
+        {
             return None;
         }
         let now = self.cx.now.boot;

@@ -7,6 +7,7 @@ pub mod bounds;
 mod check;
 pub mod clocks;
 pub mod commands;
+pub mod current_views;
 pub mod event_order;
 pub mod forgotten;
 pub mod histories;
@@ -32,6 +33,7 @@ use self::bounds::{FewDatagrams, FewSuspensions, NothingRefused};
 pub use self::check::Check;
 use self::clocks::ClockBounds;
 use self::commands::CommandsAreAlone;
+use self::current_views::{CurrentViewsAreRecent, ProcessesKeepViews};
 use self::event_order::SameOrder;
 use self::forgotten::ForgottenStayOut;
 use self::large_clusters::SuspectedByObservers;
@@ -52,6 +54,8 @@ pub struct Checks {
     own_pause: OwnPause,
     forgotten_stay_out: ForgottenStayOut,
     one_view_chain: OneViewChain,
+    current_views_are_recent: CurrentViewsAreRecent,
+    processes_keep_views: ProcessesKeepViews,
     no_two_in_quorum: NoTwoInQuorum,
     suspected_by_majority: SuspectedByMajority,
     suspected_by_observers: SuspectedByObservers,
@@ -75,6 +79,8 @@ impl Checks {
             own_pause: OwnPause::new(interval),
             forgotten_stay_out: ForgottenStayOut::default(),
             one_view_chain: OneViewChain::default(),
+            current_views_are_recent: CurrentViewsAreRecent::default(),
+            processes_keep_views: ProcessesKeepViews::default(),
             no_two_in_quorum: NoTwoInQuorum::default(),
             suspected_by_majority: SuspectedByMajority::default(),
             suspected_by_observers: SuspectedByObservers::default(),
@@ -100,6 +106,8 @@ impl Check for Checks {
             &mut self.own_pause,
             &mut self.forgotten_stay_out,
             &mut self.one_view_chain,
+            &mut self.current_views_are_recent,
+            &mut self.processes_keep_views,
             &mut self.no_two_in_quorum,
             &mut self.suspected_by_majority,
             &mut self.suspected_by_observers,

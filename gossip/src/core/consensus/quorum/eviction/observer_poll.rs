@@ -138,7 +138,9 @@ impl Eviction {
             // for.
             self.conclude(cx, &subject, Opinion::Suspect);
             self.certify_polled(cx, vouchers, &subject);
-        } else if incarnation <= subject.incarnation {
+        } else if incarnation == subject.incarnation
+            || (incarnation < subject.incarnation && !mutant!(IgnoresEarlierIncarnations))
+        {
             // A verdict on the subject would end an earlier incarnation too (D8).
             self.conclude_observed(cx, &subject, Opinion::Trust);
         }
