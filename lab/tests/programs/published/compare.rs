@@ -1,4 +1,5 @@
-//! `docs/compare.md`, from the repeated runs beside other systems.
+//! `docs/compare.md` and the bad networks in `lab/MEASURED.md`, from the repeated runs beside other
+//! systems.
 
 use std::collections::BTreeMap;
 use std::fs;
@@ -212,7 +213,7 @@ fn silent_host_on_bad_networks() {
             line([system].into_iter().chain(runs.stages()).chain(costs))
         };
         let settings = with_fastest_chitchat(scenario, settings.clone().collect());
-        publish(PAGE, scenario, &table(&names, settings.into_iter().map(row)));
+        publish("lab/MEASURED.md", scenario, &table(&names, settings.into_iter().map(row)));
     }
 }
 
