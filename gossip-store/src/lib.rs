@@ -16,5 +16,5 @@ pub use tls::Tls;
 
 /// The code example of the manual's page, compiled as a test.
 #[cfg(doctest)]
-#[doc = include_str!("../../docs/how-to/kubernetes.md")]
+#[doc = include_str!("../../docs/how-to/stores.md")]
 pub struct Manual;

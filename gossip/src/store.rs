@@ -15,7 +15,7 @@
 //! While the store is unavailable, the voters cannot decide anything, so there are no new verdicts
 //! or leases. Existing leases remain valid for most of the grace period.
 //!
-//! In the repository, `docs/reference/stores.md` explains how to choose the grace period, and
+//! In the repository, `docs/how-to/stores.md` explains how to choose the grace period, and
 //! `docs/design/store-protocol.md` specifies the protocol.
 
 use std::time::Duration;

@@ -1,5 +1,5 @@
 # Three pods that elect a leader. The Kubernetes API keeps the cluster's state, so they need no
-# volumes, seeds or named voters. docs/how-to/kubernetes.md explains this file.
+# volumes, seeds or named voters. docs/how-to/stores.md explains this file.
 #
 #     (umask 077; gossipd keys new > ring)
 #     kubectl create secret generic gossip-keys --from-file ring

@@ -225,9 +225,9 @@ mod tests {
         super::command().debug_assert();
     }
 
-    /// The code spans in the first column of a table of the reference.
+    /// The code spans in the first column of a table of the manual.
     fn first_column(page: &str, header: &str) -> Vec<String> {
-        let path = format!("{}/../docs/reference/{page}", env!("CARGO_MANIFEST_DIR"));
+        let path = format!("{}/../docs/{page}", env!("CARGO_MANIFEST_DIR"));
         let page = std::fs::read_to_string(path).expect("the page exists");
         let table = page.split("\n\n").find(|block| block.starts_with(header)).expect("a table");
         let cells = table.lines().skip(2).filter_map(|row| row.split(" | ").next());
@@ -258,8 +258,8 @@ mod tests {
         list("", &super::command(), &mut defined);
 
         let mut documented = BTreeSet::new();
-        let usages =
-            ["commands.md", "lease-commands.md"].map(|page| first_column(page, "| command |"));
+        let usages = ["reference/commands.md", "reference/lease-commands.md"]
+            .map(|page| first_column(page, "| command |"));
         for usage in usages.concat() {
             // `wait ready\|quorum` are two commands, and `--all\|--past` two options.
             let usage =
@@ -284,7 +284,7 @@ mod tests {
 
     #[test]
     fn the_manual_has_the_options_of_stores() {
-        let usages = first_column("stores.md", "| option of `gossipd run` |");
+        let usages = first_column("how-to/stores.md", "| option of `gossipd run` |");
         let documented: BTreeSet<_> =
             usages.iter().filter_map(|usage| usage.split(' ').next()).map(str::to_owned).collect();
         let of_stores = options(&StoreOptions::augment_args(Command::new("run"))).collect();

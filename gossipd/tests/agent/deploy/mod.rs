@@ -210,7 +210,6 @@ fn a_headless_service_is_advised_only_with_pods_that_are_not_ready() {
     for text in [
         VOTERS,
         include_str!("../../../../docs/how-to/deploy.md"),
-        include_str!("../../../../docs/how-to/kubernetes.md"),
         include_str!("../../../../docs/reference/node-settings.md"),
     ] {
         assert!(text.contains(PUBLISH), "{}", text.lines().next().unwrap());

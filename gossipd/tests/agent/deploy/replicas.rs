@@ -18,7 +18,7 @@ use super::{KUBERNETES, manifest};
 use crate::agents::{eventually, gossipd};
 use crate::process::Process;
 
-const GUIDE: &str = include_str!("../../../../docs/how-to/kubernetes.md");
+const GUIDE: &str = include_str!("../../../../docs/how-to/stores.md");
 const README: &str = include_str!("../../../../gossip-store/README.md");
 /// Makes a process of this test program a replica. It has the replica's address and that of etcd.
 const REPLICA: &str = "TEST_REPLICA";
