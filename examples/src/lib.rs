@@ -53,9 +53,6 @@ mod manual {
     #[doc = include_str!("../../docs/how-to/tune.md")]
     struct Tune;
 
-    #[doc = include_str!("../../docs/how-to/use-without-std.md")]
-    struct UseWithoutStd;
-
     #[doc = include_str!("../../docs/reference/library.md")]
     struct Library;
 

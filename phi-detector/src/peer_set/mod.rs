@@ -70,8 +70,8 @@ pub(crate) const PEERS_MAX: usize = 1_000_000;
 ///
 /// The set is faster because it uses the false suspicions that the threshold allows: about one in
 /// 10,000 heartbeats at a threshold of 4. Short-lived peers on links with outages cause more than
-/// that. `docs/how-to/detect-failures.md` in the repository has complete servers, and links to the
-/// measurements.
+/// that. `docs/how-to/watch-connections.md` in the repository has complete servers, and links to
+/// the measurements.
 ///
 /// Peers with different heartbeat intervals need different sets. A peer that sends far too often
 /// does no harm, because the set learns from at most two of its heartbeats per interval.
