@@ -6,7 +6,7 @@
 
 use std::process::{Command, Output};
 
-const GUIDE: &str = include_str!("../../../docs/how-to/time-out-requests.md");
+const GUIDE: &str = include_str!("../../../docs/how-to/choose-a-threshold.md");
 
 fn run(text: &str, options: &str) -> Output {
     let directory = tempfile::tempdir().unwrap();
