@@ -109,9 +109,6 @@ pub use self::spawner::Task;
 mod manual {
     #[doc = include_str!("../../docs/how-to/shards.md")]
     struct Guide;
-
-    #[doc = include_str!("../../docs/reference/shards.md")]
-    struct Reference;
 }
 
 #[cfg(test)]

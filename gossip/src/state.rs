@@ -5,7 +5,7 @@
 //! load figures or token rings.
 //!
 //! A copy can be out of date, but it always shows a member's keys exactly as they were after one of
-//! that member's writes, so you never see half of a batch. `docs/reference/state.md` in the
+//! that member's writes, so you never see half of a batch. `docs/how-to/share-state.md` in the
 //! repository describes the guarantees, and links to the limits and the protocol.
 //!
 //! ```

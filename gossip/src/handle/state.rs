@@ -144,7 +144,7 @@ impl State {
     /// timeout. [`Node::leave`] flushes by itself.
     ///
     /// Members that are cut off from those with a copy may never get it, if this node restarts or
-    /// is forgotten first. `docs/reference/state.md` has the details.
+    /// is forgotten first. `docs/how-to/share-state.md` has the details.
     ///
     /// # Errors
     ///

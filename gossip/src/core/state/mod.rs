@@ -1,5 +1,5 @@
-//! Key/value state with one writer for each member, and its replication. `docs/reference/state.md`
-//! and `docs/design/state.md` describe them.
+//! Key/value state with one writer for each member, and its replication.
+//! `docs/how-to/share-state.md` and `docs/design/state.md` describe them.
 //!
 //! | files | contents |
 //! | --- | --- |
