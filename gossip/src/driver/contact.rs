@@ -1,6 +1,6 @@
 //! Whether this node is in contact with the other members. The core decides the same for the voters.
 //!
-//! `docs/reference/contact.md` has the table of what each state means to a user.
+//! `docs/reference/levels.md` has the table of what each state means to a user.
 
 use crate::core::node::holder::LeaseWait;
 

@@ -5,7 +5,7 @@ use std::process::Command;
 
 use crate::agents::{Agent, eventually};
 
-const REFERENCE: &str = include_str!("../../../docs/reference/contact.md");
+const REFERENCE: &str = include_str!("../../../docs/reference/levels.md");
 
 fn status(agent: &Agent, args: &[&str]) -> i32 {
     agent.run(args).status.code().expect("the command exits")

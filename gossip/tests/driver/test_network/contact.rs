@@ -13,7 +13,7 @@ use tokio::time::{sleep, timeout};
 use super::{SECOND, output_of_own_process};
 use crate::common::{NAMES, until};
 
-const REFERENCE: &str = include_str!("../../../../docs/reference/contact.md");
+const REFERENCE: &str = include_str!("../../../../docs/reference/levels.md");
 const MOMENT: Duration = Duration::from_millis(1);
 
 #[derive(Clone, Default)]
