@@ -233,7 +233,7 @@ fn snake_case(variant: &str) -> String {
 
 #[test]
 fn every_event_is_documented_with_its_fields() {
-    let page = [page("reference/events.md"), page("reference/voter-events.md")].join("\n");
+    let page = page("reference/events.md");
     let tables = page.split("\n\n").filter(|block| block.starts_with("| event |"));
     let events: Vec<_> = tables.flat_map(cells).collect();
     assert_eq!(column(&events, 1), variants("Event").into_keys().collect());
@@ -263,7 +263,7 @@ fn every_field_of_a_view_is_documented() {
     });
     let view = format!("{:?}", serde_json::from_value::<gossip::report::View>(view).unwrap());
     let declared: BTreeSet<_> = fields(&view).into_iter().map(str::to_owned).collect();
-    assert_eq!(column(&rows(&page("reference/voter-events.md"), "Views"), 0), declared);
+    assert_eq!(column(&rows(&page("reference/events.md"), "Views"), 0), declared);
 }
 
 #[test]

@@ -101,8 +101,7 @@ fn every_counter_is_declared() {
 fn every_field_of_every_event_is_declared() {
     let events = include_str!("../../../docs/reference/events.md");
     let (events, _) = events.split_once("## Answers to queries").expect("a heading");
-    let pages = [events, include_str!("../../../docs/reference/voter-events.md")];
-    let blocks = pages.into_iter().flat_map(|page| page.split("\n\n"));
+    let blocks = events.split("\n\n");
     let rows = blocks.filter(|block| block.starts_with("| event |")).flat_map(str::lines);
     let cells = rows.filter_map(|row| row.split('|').nth(3));
     let mut fields: BTreeSet<_> =
