@@ -9,7 +9,7 @@ use serde_json::Value;
 use crate::agents::{Agent, body};
 
 const ROUTES: &str = include_str!("../../../docs/reference/http.md");
-const LEASES: &str = include_str!("../../../docs/reference/http-leases.md");
+const LEASES: &str = include_str!("../../../docs/reference/lease-commands.md");
 
 #[test]
 fn the_document_has_each_path_and_method_that_the_agent_serves() {
