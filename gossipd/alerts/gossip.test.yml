@@ -1,4 +1,4 @@
-# Plays the rules, and the queries of docs/reference/alerts.md, against made-up members: promtool
+# Plays the rules, and the queries of docs/how-to/monitor.md, against made-up members: promtool
 # test rules gossip.test.yml
 #
 # Each `ALERTS` query lists all that rings at that moment, so it also says what must stay silent.

@@ -16,7 +16,7 @@ const ALERTS: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/alerts");
 const RULES: [&str; 2] =
     [include_str!("../../alerts/gossip.rules.yml"), include_str!("../../alerts/leases.rules.yml")];
 const CASES: &str = include_str!("../../alerts/gossip.test.yml");
-const MANUAL: &str = include_str!("../../../docs/reference/alerts.md");
+const MANUAL: &str = include_str!("../../../docs/how-to/monitor.md");
 
 /// Only a node with a store has its metrics.
 struct Unreachable;
