@@ -98,6 +98,7 @@ fn value(text: &str, interval: f64) -> f64 {
     let store_grace = (100.0 * interval).max(60.0);
     let quantity = |text: &str| {
         match text {
+            "`state_member_max`" => return 4.0 * 1024.0 * 1024.0,
             "a third of `store_grace`" => return store_grace / 3.0,
             "half of `store_grace`" => return store_grace / 2.0,
             _ => {}

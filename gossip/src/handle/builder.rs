@@ -287,8 +287,8 @@ impl Builder {
     /// This is also how long a node must be silent before the voters declare it dead, so it matters
     /// even if you use no leases. See [`ConfigBuilder::lease`].
     ///
-    /// The cluster remembers its lease length. A voter that starts with a longer setting raises it,
-    /// but only [`Node::change_lease_length`](crate::Node::change_lease_length) lowers it.
+    /// The setting applies only at the bootstrap. After that, only
+    /// [`Node::change_lease_length`](crate::Node::change_lease_length) changes the length.
     pub fn lease(mut self, length: Duration) -> Self {
         self.config = self.config.lease(length);
         self
