@@ -66,7 +66,6 @@ mod chitchat_port {
 mod cache {
     use gossip::testing::{Network, Outcome};
     use std::sync::Arc;
-    use std::time::Duration;
     use tokio::time::sleep;
 
     include!("cache.rs");
@@ -80,12 +79,20 @@ mod cache {
     }
 
     #[tokio::test(start_paused = true)]
+    async fn an_entry_expires() {
+        let cache = Cache::new(HashMap::from([("key".to_owned(), (Instant::now(), vec![7]))]));
+        assert_eq!(get(&cache, "key"), Some(vec![7]));
+        sleep(TIME_TO_LIVE).await;
+        assert_eq!(get(&cache, "key"), None);
+    }
+
+    #[tokio::test(start_paused = true)]
     async fn it_is_emptied_by_every_pause_in_which_other_pools_remove_its_node() -> Outcome {
         for pause in (100..1_000).step_by(40).chain([3_000]).map(|ms| ms * MS) {
             let network = Network::new(pause.as_millis() as u64);
             let nodes = network.start_cluster_without_voters(3).await?;
             let (pool, other) = (nodes[2].pool().build().await?, nodes[0].pool().build().await?);
-            let keys = (0..100).map(|key| (key.to_string(), Vec::new()));
+            let keys = (0..100).map(|key| (key.to_string(), (Instant::now(), Vec::new())));
             let cache = Arc::new(Mutex::new(HashMap::from_iter(keys)));
             let shared = cache.clone();
             tokio::spawn(async move { drop_moved_keys(&pool, &shared).await });
