@@ -21,7 +21,7 @@ chmod +x /run/bin/make-reports
 prints '^reports [0-9]+ --all$' recipe 'make-reports'
 
 cp "$(block 'leading with token')" leader.sh
-inline 'gossipd lease hold leader --again -- sh leader.sh' > leader.out 2> leader.log &
+inline 'gossipd lease hold leader --again --watchdog 10s -- sh leader.sh' > leader.out 2> leader.log &
 leads() { grep -E '^leading with token [0-9]+ in cluster [0-9a-f]{16}$' leader.out; }
 eventually leads > /dev/null
 recipe 'gossipd handover' 2> next.log &
