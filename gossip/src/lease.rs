@@ -20,6 +20,7 @@
 //! let node = node.start_on_thread().await?;
 //!
 //! let lease = node.acquire("orders/leader").await?; // waits while another node holds it
+//! lease.end_unless_checked(std::time::Duration::from_secs(10)); // in case the program hangs
 //! let token = lease.check()?.token(); // check before each write, and send the token with it
 //! lease.release().await;
 //!

@@ -6,6 +6,7 @@ use std::time::Duration;
 use fencing_gate::{GateError, PersistentGate};
 use gossip::{Node, lease::Permit};
 use tokio::time::sleep;
+use tracing_subscriber::filter::LevelFilter;
 
 type Result<T = ()> = std::result::Result<T, Box<dyn std::error::Error + Send + Sync>>;
 
@@ -26,6 +27,7 @@ fn append(journal: &Path, permit: &Permit<'_>) -> Result {
 async fn lead(node: Node, journal: PathBuf, write: fn(&Path, &Permit<'_>) -> Result) -> Result {
     loop {
         let lease = node.acquire("leader").await?; // waits for the grant
+        lease.end_unless_checked(Duration::from_secs(10)); // frees the lease if this loop hangs
         while let Ok(permit) = lease.check() {
             sleep(Duration::from_secs(1)).await; // stands for real work
             match write(&journal, &permit) {
@@ -51,6 +53,7 @@ fn append_fenced(journal: &Path, permit: &Permit<'_>) -> Result {
 
 #[tokio::main(flavor = "current_thread")]
 async fn main() -> Result {
+    tracing_subscriber::fmt().with_max_level(LevelFilter::WARN).init(); // the node's warnings
     let number = std::env::args().nth(1).ok_or("pass 1, 2 or 3")?.parse()?;
     let node = start(number).await?;
     lead(node, "data/journal".into(), append_fenced).await
