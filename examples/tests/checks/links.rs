@@ -1,5 +1,6 @@
 //! Checks that the documentation has no broken references: the target and heading of every relative
 //! link exist, and so does every path in backticks that begins with a folder of this repository.
+//! The same holds for the pages that code, messages, manifests and scripts name.
 
 use std::collections::BTreeSet;
 use std::fs;
@@ -88,6 +89,45 @@ fn what_documents_point_to_is_there() {
     }
     assert!(count > 50, "only {count} links found: are they still read?");
     assert!(wrong.is_empty(), "{}", wrong.join("\n"));
+}
+
+/// The pages that `text` names by their path from the root, each with its heading if it has one.
+fn named_pages(text: &str) -> impl Iterator<Item = &str> {
+    let words = text.split(|c: char| !c.is_ascii_alphanumeric() && !"/._-#".contains(c));
+    words.map(|word| word.trim_matches(['.', '/'])).filter(|word| {
+        let path = word.split_once('#').map_or(*word, |(path, _)| path);
+        let is_ours = ["benches/", "docs/", "lab/"].iter().any(|folder| path.starts_with(folder));
+        is_ours && Path::new(path).extension().is_some_and(|extension| extension == "md")
+    })
+}
+
+#[test]
+fn the_pages_that_other_files_name_are_there() {
+    let root = root();
+    let extensions = ["env", "js", "json", "py", "rs", "service", "sh", "toml", "yaml", "yml"];
+    let mut sources: Vec<_> = extensions.iter().flat_map(|it| files(&root, it)).collect();
+    sources.extend(files(&root.join(".github"), "yml"));
+    sources.extend(fs::read_dir(root.join(".ci")).unwrap().map(|entry| entry.unwrap().path()));
+    // This file has broken references as test data.
+    sources.retain(|path| path.is_file() && !path.ends_with("checks/links.rs"));
+
+    let (mut wrong, mut count) = (Vec::new(), 0);
+    for source in sources {
+        let name = source.strip_prefix(&root).unwrap().display();
+        for page in named_pages(&String::from_utf8_lossy(&fs::read(&source).unwrap())) {
+            count += 1;
+            let why = broken(&root.join("README.md"), page);
+            wrong.extend(why.map(|why| format!("{name}: {page}: {why}")));
+        }
+    }
+    assert!(count > 50, "only {count} references found: are they still read?");
+    assert!(wrong.is_empty(), "{}", wrong.join("\n"));
+}
+
+#[test]
+fn pages_are_found_in_messages_and_paths() {
+    let text = "see `docs/a.md#b`, docs/c.md. \"../../lab/d.md\" docs/{page} other/e.md";
+    assert_eq!(Vec::from_iter(named_pages(text)), ["docs/a.md#b", "docs/c.md", "lab/d.md"]);
 }
 
 /// The book leaves out a page that its summary does not list.

@@ -25,7 +25,7 @@ impl Node {
     /// intervals.
     ///
     /// **A member may miss it** if it is partitioned, paused or starting, or if the cluster
-    /// broadcasts many messages at once. Packet loss has little effect (see `docs/measured.md`).
+    /// broadcasts many messages at once. Packet loss has little effect (see `lab/MEASURED.md`).
     /// Put state that every member needs into [metadata](Self::set_metadata), and send larger
     /// payloads over your own connection.
     ///

@@ -28,7 +28,7 @@ pub(super) fn outline(replay: &Replay) -> Vec<Block> {
     let cluster = "A cluster also probes, so its figures differ. On recorded links with outages or \
                    pauses, it made three to four times the false suspicions that threshold 5 \
                    stands for. Adding 2 about halved them under pauses, and changed little under \
-                   outages: see `docs/measured.md#a-cluster-on-recorded-links`.";
+                   outages: see `lab/MEASURED.md#a-cluster-on-recorded-links`.";
     vec![
         Block::Heading("About these figures".into()),
         Block::List(vec![recorded, terms.into(), caution.into(), cluster.into()]),
