@@ -65,8 +65,6 @@ async fn vacancy(
     assignee: Option<Assignee>,
 ) -> Result<(&str, Option<(Assignee, Ending)>), Stopped> {
     let Some(assignee) = assignee else { return Ok((job, None)) };
-    // `Absent` counts too, because no verdict will come for a worker that the voters have
-    // forgotten.
     let ending = node.wait_for_end(&assignee.worker, assignee.incarnation).await?;
     Ok((job, Some((assignee, ending))))
 }
