@@ -5,6 +5,7 @@
 //! (T1), and releases a lease whose handle is invalid. If the node itself has revoked the handle,
 //! the release waits while the owner may be working under a permit.
 
+use std::cell::LazyCell;
 use std::collections::BTreeMap;
 use std::sync::Arc;
 use std::time::Duration;
@@ -15,7 +16,7 @@ use super::command::{AcquireError, Command, LeaseReply, OwnedLease};
 use crate::core::Node as Core;
 use crate::core::consensus::quorum::{LEASES_MAX, Wanted};
 use crate::core::types::quorum_status::Denial;
-use crate::core::types::view::{Epoch, LeaseName};
+use crate::core::types::view::LeaseName;
 use crate::driver::shared_status::{EndCause, LeaseCell, SharedStatus};
 use crate::input_error::CommandError;
 use crate::log;
@@ -29,54 +30,57 @@ const PERMIT_WAIT_MAX: Duration = Duration::from_secs(10);
 pub(super) struct Leases {
     status: Arc<SharedStatus>,
     commands: mpsc::WeakSender<Command>,
-    waiting: BTreeMap<LeaseName, LeaseReply>,
-    cells: BTreeMap<LeaseName, Arc<LeaseCell>>,
-    /// Requests whose caller has stopped waiting, and until when the next call can continue them.
-    /// The core keeps such a request, and its grant, until then (T1).
-    cancelled: BTreeMap<LeaseName, Duration>,
-    /// Handles that this node has invalidated while their leases were valid. The core holds such a
-    /// lease while it is in use.
-    revoked: BTreeMap<LeaseName, Arc<LeaseCell>>,
-    /// Whether this node must hold no leases for now. Pending requests wait meanwhile.
-    barred: bool,
-    leave: Option<Leave>,
+    states: BTreeMap<LeaseName, State>,
+    mode: Mode,
     /// The handles of the leases of the previous process, until the user fetches them.
     inherited: Vec<OwnedLease>,
 }
 
-/// How long a leave waits for revoked handles. Times are on the `boot` clock.
-#[derive(Debug, Clone, Copy)]
-struct Leave {
-    /// It waits for any handle until then.
-    timeout: Duration,
-    /// It also waits for the permits that end by then.
-    permits_until: Duration,
+/// What the user's program has of one lease. Without a state, the lease is released in the core.
+#[derive(Debug)]
+enum State {
+    /// A caller waits for the grant.
+    Awaited(LeaseReply),
+    /// The caller has stopped waiting. The core keeps the request, and its grant, until this time,
+    /// so that the next call can continue it (T1).
+    Cancelled { until: Duration },
+    /// The program has the handle.
+    Held(Arc<LeaseCell>),
+    /// This node has invalidated the handle while the lease was valid. The core holds the lease for
+    /// as long as it is in use, and the `next` caller needs a new grant.
+    Revoked { cell: Arc<LeaseCell>, next: Option<LeaseReply> },
+}
+
+impl State {
+    fn has_caller(&self) -> bool {
+        matches!(self, Self::Awaited(_) | Self::Revoked { next: Some(_), .. })
+    }
+}
+
+/// Whether this node may hold leases. Times are on the `boot` clock.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+enum Mode {
+    Open,
+    /// It must hold none for now. Callers keep waiting, but the core has no request.
+    Barred,
+    /// It leaves once no revoked handle is in use. It waits for any handle until the `timeout`, and
+    /// also for the permits that end by `permits_until`.
+    Leaving {
+        timeout: Duration,
+        permits_until: Duration,
+    },
 }
 
 impl Leases {
     pub(super) fn new(status: Arc<SharedStatus>, commands: mpsc::WeakSender<Command>) -> Self {
-        Self {
-            status,
-            commands,
-            waiting: BTreeMap::new(),
-            cells: BTreeMap::new(),
-            cancelled: BTreeMap::new(),
-            revoked: BTreeMap::new(),
-            barred: false,
-            leave: None,
-            inherited: Vec::new(),
-        }
+        Self { status, commands, states: BTreeMap::new(), mode: Mode::Open, inherited: Vec::new() }
     }
 
     /// Creates handles for the leases that a new core has inherited from the previous process.
     pub(super) fn inherit(mut self, core: &Core) -> Self {
         for (lease, _) in core.quorum().leases() {
-            if let Some(token) = core.quorum().holds(lease) {
-                let (answer, mut answered) = oneshot::channel();
-                self.waiting.insert(lease.clone(), answer);
-                self.deliver(core, lease.clone(), token);
-                self.inherited.extend(answered.try_recv().into_iter().flatten());
-            }
+            let handle = self.create_handle(core, lease);
+            self.inherited.extend(handle);
         }
         self
     }
@@ -94,30 +98,32 @@ impl Leases {
     pub(super) fn acquire(&mut self, core: &mut Core, lease: LeaseName, answer: LeaseReply) {
         // Otherwise a handle that was dropped a moment ago would still count.
         self.reconcile(core);
-        self.cancelled.remove(&lease);
         if wanted(core, &lease).is_none() && core.quorum().leases().count() >= LEASES_MAX {
             self.drop_cancelled(core);
         }
-        let refusal = if self.leave.is_some() {
-            AcquireError::Command(CommandError::Left)
-        } else if self.waiting.contains_key(&lease) || self.cells.contains_key(&lease) {
-            AcquireError::Busy
-        } else if self.barred && self.waiting.len() < LEASES_MAX {
-            // The request reaches the core when the bar is lifted.
-            self.waiting.insert(lease, answer);
-            return;
+        if let Err(refusal) = self.request(core, &lease) {
+            // The caller may have stopped waiting.
+            _ = answer.send(Err(refusal));
+        } else if let Some(State::Revoked { next, .. }) = self.states.get_mut(&lease) {
+            *next = Some(answer);
         } else {
-            match core.acquire(self.status.now(), &lease) {
-                Ok(new) if new || wanted(core, &lease).is_some() => {
-                    self.waiting.insert(lease, answer);
-                    return;
-                }
-                Ok(_) => AcquireError::TooMany,
-                Err(error) => AcquireError::Command(error),
+            self.states.insert(lease, State::Awaited(answer));
+        }
+    }
+
+    /// Passes a new caller's request to the core, unless it has to wait for the end of a bar.
+    fn request(&self, core: &mut Core, lease: &LeaseName) -> Result<(), AcquireError> {
+        let is_busy = |state: &State| state.has_caller() || matches!(state, State::Held(_));
+        let has_room = match self.mode {
+            Mode::Leaving { .. } => return Err(AcquireError::Command(CommandError::Left)),
+            _ if self.states.get(lease).is_some_and(is_busy) => return Err(AcquireError::Busy),
+            Mode::Barred => self.awaited().count() < LEASES_MAX,
+            Mode::Open => {
+                core.acquire(self.status.now(), lease).map_err(AcquireError::Command)?;
+                wanted(core, lease).is_some()
             }
         };
-        // The caller may have stopped waiting.
-        _ = answer.send(Err(refusal));
+        if has_room { Ok(()) } else { Err(AcquireError::TooMany) }
     }
 
     /// Releases a lease by name. The handle is invalidated before the core is told.
@@ -126,44 +132,58 @@ impl Leases {
         core: &mut Core,
         lease: &LeaseName,
     ) -> Result<bool, CommandError> {
-        if let Some(cell) = self.cells.remove(lease) {
+        self.refuse(lease, AcquireError::Released);
+        let state = self.states.remove(lease);
+        if let Some(State::Held(cell)) = &state {
             cell.invalidate(EndCause::Released);
         }
-        self.revoked.remove(lease);
-        if let Some(answer) = self.waiting.remove(lease) {
-            _ = answer.send(Err(AcquireError::Released));
-        }
-        let was_cancelled = self.cancelled.remove(lease).is_some();
-        Ok(core.release(self.status.now(), lease)? && !was_cancelled)
+        let was_wanted = core.release(self.status.now(), lease)?;
+        Ok(was_wanted && !matches!(state, Some(State::Cancelled { .. })))
     }
 
     /// Withdraws the cancelled requests now.
     pub(super) fn drop_cancelled(&mut self, core: &mut Core) {
         self.note_cancelled(core);
-        self.cancelled.clear();
+        self.forget_cancelled();
         self.reconcile(core);
     }
 
     /// Handles a voter's refusal of a lease. If the core still wants the lease, the refusal was
     /// about an earlier request.
     pub(super) fn on_denied(&mut self, core: &Core, lease: &LeaseName, denial: Denial) {
-        if !self.barred
-            && wanted(core, lease).is_none()
-            && let Some(answer) = self.waiting.remove(lease)
-        {
-            _ = answer.send(Err(AcquireError::Denied(denial)));
+        if self.mode == Mode::Open && wanted(core, lease).is_none() {
+            self.refuse(lease, AcquireError::Denied(denial));
+        }
+    }
+
+    /// Gives the caller that waits for a lease an error, if there is such a caller.
+    fn refuse(&mut self, lease: &LeaseName, error: AcquireError) {
+        if let Some(answer) = self.take_caller(lease) {
+            _ = answer.send(Err(error));
+        }
+    }
+
+    fn take_caller(&mut self, lease: &LeaseName) -> Option<LeaseReply> {
+        match self.states.remove(lease)? {
+            State::Awaited(answer) => Some(answer),
+            State::Revoked { cell, next } => {
+                self.states.insert(lease.clone(), State::Revoked { cell, next: None });
+                next
+            }
+            other => {
+                self.states.insert(lease.clone(), other);
+                None
+            }
         }
     }
 
     /// While `barred`, ends all leases and requests none. Pending requests keep waiting.
     pub(super) fn bar(&mut self, core: &mut Core, barred: bool) {
-        if self.barred == barred || self.leave.is_some() {
-            return;
-        }
-        if barred {
+        if barred && self.mode == Mode::Open {
             self.revoke_all(core, EndCause::WrongClock);
-        } else {
-            self.barred = false;
+            self.mode = Mode::Barred;
+        } else if !barred && self.mode == Mode::Barred {
+            self.mode = Mode::Open;
             self.repeat_requests(core);
         }
     }
@@ -171,28 +191,29 @@ impl Leases {
     /// Ends all leases. A reconciliation lets the core leave once none of them is in use.
     pub(super) fn begin_leave(&mut self, core: &mut Core) {
         self.revoke_all(core, EndCause::NodeStopped);
-        let now = self.status.now().boot;
-        self.leave.get_or_insert(Leave {
-            timeout: now + core.config().leave_timeout,
-            permits_until: now + PERMIT_WAIT_MAX,
-        });
+        if !matches!(self.mode, Mode::Leaving { .. }) {
+            let now = self.status.now().boot;
+            let timeout = now + core.config().leave_timeout;
+            self.mode = Mode::Leaving { timeout, permits_until: now + PERMIT_WAIT_MAX };
+        }
     }
 
     /// During a leave: when it abandons the leases that are still in use.
     fn leave_by(&self) -> Option<Duration> {
-        let Leave { timeout, permits_until } = self.leave?;
-        let ends = self.revoked.values().map(|cell| cell.in_use_until());
+        let Mode::Leaving { timeout, permits_until } = self.mode else { return None };
+        let ends = self.revoked().map(|(_, cell)| cell.in_use_until());
         Some(ends.filter(|end| *end <= permits_until).fold(timeout, Duration::max))
     }
 
     fn revoke_all(&mut self, core: &mut Core, cause: EndCause) {
         // A lease that its watchdog has ended already is released without a wait.
         self.remove_ended(core);
-        self.barred = true;
-        self.cancelled.clear();
-        for (lease, cell) in std::mem::take(&mut self.cells) {
-            cell.invalidate(cause);
-            self.revoked.insert(lease, cell);
+        self.forget_cancelled();
+        for state in self.states.values_mut() {
+            if let State::Held(cell) = state {
+                cell.invalidate(cause);
+                *state = State::Revoked { cell: cell.clone(), next: None };
+            }
         }
     }
 
@@ -201,13 +222,22 @@ impl Leases {
         self.note_cancelled(core);
         self.forget_due(core);
         if let Some(by) = self.leave_by()
-            && (self.revoked.is_empty() || self.status.now().boot >= by)
+            && (self.revoked().next().is_none() || self.status.now().boot >= by)
         {
             self.leave(core);
         }
-        // One change to the core may cause another, so repeat. This terminates, because no step
-        // undoes another.
-        while self.remove_ended(core) || self.deliver_grants(core) || self.release_stray(core) {}
+        // A change to the core reads the clocks, and so may end a lease. Its handle must be invalid
+        // before anything else is done. The loop ends, because no step undoes another.
+        let mut has_changed = true;
+        while has_changed {
+            has_changed = self.remove_ended(core);
+            if !has_changed {
+                has_changed = self.deliver_grants(core);
+            }
+            if !has_changed {
+                has_changed = self.release_stray(core);
+            }
+        }
         self.status.publish_storage(core.quorum().storage());
         self.status.publish_clock(core.clock());
         self.status.publish(core.quorum().quorum_status(), core.quorum().lease_until());
@@ -216,25 +246,34 @@ impl Leases {
     /// Forgets the cancelled requests that no call has continued in time, which makes them stray.
     /// Releases the leases of revoked handles that are no longer in use.
     fn forget_due(&mut self, core: &mut Core) {
-        if self.cancelled.is_empty() && self.revoked.is_empty() {
-            return;
-        }
-        let now = self.status.now().boot;
-        self.cancelled.retain(|_, until| now < *until);
-        self.revoked.retain(|lease, cell| {
-            let is_held = core.quorum().holds(lease) == Some(cell.token());
-            let is_in_use = now < cell.in_use_until();
-            if is_held && !is_in_use {
-                // A call that waits for this lease needs a new grant.
-                _ = core.release(self.status.now(), lease);
+        self.states.retain(|lease, state| match state {
+            State::Awaited(_) | State::Held(_) => true,
+            State::Cancelled { until } => self.status.now().boot < *until,
+            State::Revoked { cell, next } => {
+                if is_held(core, cell) {
+                    if self.status.now().boot < cell.in_use_until() {
+                        return true;
+                    }
+                    // An error means that the node has left, which ends all its leases.
+                    _ = core.release(self.status.now(), lease);
+                }
+                let Some(answer) = next.take() else { return false };
+                *state = State::Awaited(answer);
+                true
             }
-            is_held && is_in_use
         });
+    }
+
+    fn forget_cancelled(&mut self) {
+        self.states.retain(|_, state| !matches!(state, State::Cancelled { .. }));
     }
 
     /// Lets the core leave. A lease that is still in use is left to expire.
     fn leave(&mut self, core: &mut Core) {
-        for lease in std::mem::take(&mut self.revoked).into_keys() {
+        for lease in Vec::from_iter(self.revoked().map(|(lease, _)| lease.clone())) {
+            if let Some(State::Revoked { next: Some(answer), .. }) = self.states.remove(&lease) {
+                self.states.insert(lease.clone(), State::Awaited(answer));
+            }
             core.abandon(self.status.now(), &lease);
             let advice = "work may still rely on a permit, so the next holder waits as after a \
                           crash: release or drop the lease before Node::leave";
@@ -249,10 +288,11 @@ impl Leases {
     fn remove_ended(&mut self, core: &mut Core) -> bool {
         let mut changed = false;
         // Most leases have no watchdog, and then the clocks are not read.
-        let now = self.next_watchdog_deadline().map(|_| self.status.now().boot);
-        self.cells.retain(|lease, cell| {
-            let held = core.quorum().holds(lease) == Some(cell.token());
-            if held && cell.watchdog_deadline().is_some_and(|at| Some(at) <= now) {
+        let now = LazyCell::new(|| self.status.now().boot);
+        self.states.retain(|lease, state| {
+            let State::Held(cell) = state else { return true };
+            let held = is_held(core, cell);
+            if held && cell.watchdog_deadline().is_some_and(|at| at <= *now) {
                 cell.invalidate(EndCause::NotChecked);
                 let advice = "its owner did not check the lease in time: see whether it hangs";
                 let lease = lease.clone();
@@ -261,7 +301,7 @@ impl Leases {
             if held && !cell.is_invalid() {
                 return true;
             }
-            // Reading the remaining time records an expiry as such.
+            // If the lease has expired, `remaining` records that as the cause.
             if cell.remaining().is_some() {
                 cell.invalidate(EndCause::Revoked);
             }
@@ -278,60 +318,65 @@ impl Leases {
     /// When to reconcile at the latest, on the `boot` clock.
     pub(super) fn due(&self) -> Option<Duration> {
         let leave_by = self.leave_by().unwrap_or(Duration::MAX);
-        let in_use = self.revoked.values().map(|cell| cell.in_use_until().min(leave_by));
-        in_use.chain(self.cancelled.values().copied()).chain(self.next_watchdog_deadline()).min()
-    }
-
-    fn next_watchdog_deadline(&self) -> Option<Duration> {
-        self.cells.values().filter_map(|cell| cell.watchdog_deadline()).min()
+        let deadlines = self.states.values().filter_map(|state| match state {
+            State::Awaited(_) => None,
+            State::Cancelled { until } => Some(*until),
+            State::Held(cell) => cell.watchdog_deadline(),
+            State::Revoked { cell, .. } => Some(cell.in_use_until().min(leave_by)),
+        });
+        deadlines.min()
     }
 
     /// Keeps the requests whose caller has stopped waiting for one more ballot timeout. A caller
     /// that polls with a timeout shorter than a decision would otherwise never get the lease.
     fn note_cancelled(&mut self, core: &Core) {
-        for (lease, _) in self.waiting.extract_if(.., |_, answer| answer.is_closed()) {
-            if !self.barred {
-                self.cancelled.insert(lease, self.status.now().boot + core.config().ballot_timeout);
+        self.states.retain(|_, state| match state {
+            State::Awaited(answer) if answer.is_closed() => {
+                let until = self.status.now().boot + core.config().ballot_timeout;
+                *state = State::Cancelled { until };
+                self.mode == Mode::Open
             }
-        }
+            State::Revoked { next, .. } => {
+                next.take_if(|answer| answer.is_closed());
+                true
+            }
+            _ => true,
+        });
     }
 
     /// Delivers granted leases to their callers. Returns whether the core changed.
     fn deliver_grants(&mut self, core: &mut Core) -> bool {
-        if self.barred {
+        if self.mode != Mode::Open {
             return false;
         }
         let mut changed = false;
-        let names: Vec<LeaseName> = self.waiting.keys().cloned().collect();
-        for lease in names {
-            match (core.quorum().holds(&lease), wanted(core, &lease)) {
-                // That grant has had its handle.
-                (Some(_), _) if self.revoked.contains_key(&lease) => {}
-                (Some(token), _) => self.deliver(core, lease, token),
+        let awaited = self.states.iter().filter(|(_, state)| matches!(state, State::Awaited(_)));
+        for lease in Vec::from_iter(awaited.map(|(lease, _)| lease.clone())) {
+            if core.held_lease(&lease).is_some() {
+                let answer = self.take_caller(&lease);
+                // If the caller has stopped waiting, the handle is dropped here, and the next
+                // iteration releases the lease.
+                if let (Some(answer), Some(handle)) = (answer, self.create_handle(core, &lease)) {
+                    _ = answer.send(Ok(handle));
+                }
+            } else if matches!(wanted(core, &lease), Some(Wanted::Return { again: false, .. })) {
                 // The grant came too late to be used. The core is releasing it, and must request
                 // the lease again.
-                (None, Some(Wanted::Return { again: false, .. })) => {
-                    let is_new = core.acquire(self.status.now(), &lease);
-                    changed |= is_new == Ok(true);
-                }
-                _ => {}
+                let is_new = core.acquire(self.status.now(), &lease);
+                changed |= is_new == Ok(true);
             }
         }
         changed
     }
 
-    fn deliver(&mut self, core: &Core, lease: LeaseName, token: Epoch) {
-        let (Some(answer), Some(view)) = (self.waiting.remove(&lease), core.quorum().view()) else {
-            return;
-        };
+    /// Returns `None` if the core does not hold the lease.
+    fn create_handle(&mut self, core: &Core, lease: &LeaseName) -> Option<OwnedLease> {
+        let ((token, _), cluster_id) = (core.held_lease(lease)?, core.view()?.cluster_id);
         // The deadline must be published before the owner can check the handle.
         self.status.publish(core.quorum().quorum_status(), core.quorum().lease_until());
-        let cell =
-            Arc::new(LeaseCell::new(self.status.clone(), lease.clone(), token, view.cluster_id));
-        self.cells.insert(lease, cell.clone());
-        // If the caller has stopped waiting, the handle is dropped here, and the next iteration
-        // releases the lease.
-        _ = answer.send(Ok(OwnedLease { cell, commands: self.commands.clone() }));
+        let cell = Arc::new(LeaseCell::new(self.status.clone(), lease.clone(), token, cluster_id));
+        self.states.insert(lease.clone(), State::Held(cell.clone()));
+        Some(OwnedLease { cell, commands: self.commands.clone() })
     }
 
     /// Releases one lease that the core holds or requests without a handle or a caller, or while
@@ -340,10 +385,12 @@ impl Leases {
         let stray = core.quorum().leases().find(|(lease, wanted)| {
             let has_ended =
                 matches!(wanted, Wanted::Return { again: false, .. } | Wanted::Abandoned { .. });
-            let has_handle = self.cells.contains_key(*lease) || self.revoked.contains_key(*lease);
-            let is_awaited =
-                self.waiting.contains_key(*lease) || self.cancelled.contains_key(*lease);
-            !(has_ended || has_handle || (is_awaited && !self.barred))
+            let is_needed = match self.states.get(*lease) {
+                Some(State::Held(_) | State::Revoked { .. }) => true,
+                Some(State::Awaited(_) | State::Cancelled { .. }) => self.mode == Mode::Open,
+                None => false,
+            };
+            !has_ended && !is_needed
         });
         let Some(lease) = stray.map(|(lease, _)| lease.clone()) else { return false };
         // False or an error means that there is nothing left to release.
@@ -354,15 +401,16 @@ impl Leases {
     /// one.
     pub(super) fn handle_rejoin(&mut self, core: &mut Core) {
         self.invalidate_all(EndCause::Revoked);
-        self.cancelled.clear();
-        self.waiting.retain(|lease, _| core.acquire(self.status.now(), lease).is_ok());
+        self.states.retain(|lease, state| {
+            state.has_caller() && core.acquire(self.status.now(), lease).is_ok()
+        });
         self.reconcile(core);
     }
 
     /// Repeats pending requests that the core has dropped, in case the events that reported this
     /// were lost.
     pub(super) fn repeat_requests(&mut self, core: &mut Core) {
-        for lease in self.waiting.keys() {
+        for lease in self.awaited() {
             if wanted(core, lease).is_none() {
                 _ = core.acquire(self.status.now(), lease);
             }
@@ -370,9 +418,23 @@ impl Leases {
     }
 
     pub(super) fn invalidate_all(&mut self, cause: EndCause) {
-        for cell in std::mem::take(&mut self.cells).values() {
+        self.states.retain(|_, state| {
+            let State::Held(cell) = state else { return true };
             cell.invalidate(cause);
-        }
+            false
+        });
+    }
+
+    /// The leases for which a caller waits.
+    fn awaited(&self) -> impl Iterator<Item = &LeaseName> {
+        self.states.iter().filter(|(_, state)| state.has_caller()).map(|(lease, _)| lease)
+    }
+
+    fn revoked(&self) -> impl Iterator<Item = (&LeaseName, &LeaseCell)> {
+        self.states.iter().filter_map(|(lease, state)| match state {
+            State::Revoked { cell, .. } => Some((lease, &**cell)),
+            _ => None,
+        })
     }
 }
 
@@ -383,6 +445,11 @@ impl Drop for Leases {
         self.invalidate_all(EndCause::NodeStopped);
         self.status.close();
     }
+}
+
+/// Whether the core still holds the grant of this handle.
+fn is_held(core: &Core, cell: &LeaseCell) -> bool {
+    core.held_lease(cell.lease()).is_some_and(|(token, _)| token == cell.token())
 }
 
 fn wanted(core: &Core, lease: &LeaseName) -> Option<Wanted> {
