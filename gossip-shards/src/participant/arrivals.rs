@@ -49,6 +49,7 @@ pub(super) fn expected(context: &Context, roster: &Roster) -> Vec<NodeId> {
 }
 
 /// A new participant's wait for those that are still expected.
+#[derive(Clone, Copy)]
 pub(super) struct Arrivals {
     began: Instant,
     /// The token of the youngest member, and when it came.

@@ -51,8 +51,11 @@ impl Drain {
         self.stopped = Some(shards);
     }
 
-    /// Keeps those of the shards without an owner that this leaver is to start. While it stops, it
-    /// starts any only if a few slow shards hold it up. If all were slow, the new ones would be too.
+    /// Keeps those of the shards without an owner that this leaver is to start.
+    ///
+    /// Once it has begun to stop its own shards, it normally starts no others. The exception is when
+    /// a few of them are slow to stop, because it can serve others meanwhile. If most are slow, the
+    /// new shards would probably be slow to stop too, and would prolong the drain.
     pub(super) fn filter_starts(
         &mut self,
         shards: &mut Vec<ShardId>,
@@ -61,7 +64,8 @@ impl Drain {
     ) {
         if let Some(stopped) = &self.stopped {
             let slow = stopped.iter().filter(|&&id| runs(id)).count();
-            shards.retain(|id| !stopped.contains(id) && (1..=stopped.len() / 2).contains(&slow));
+            let is_held_up_by_few = (1..=stopped.len() / 2).contains(&slow);
+            shards.retain(|id| is_held_up_by_few && !stopped.contains(id));
         }
         let start = |id| self.starts.get(&id).copied().unwrap_or(now + START_DELAY);
         self.starts = shards.iter().map(|&id| (id, start(id))).collect();

@@ -1,5 +1,5 @@
 //! What nodes publish beside their records, so that they join in good order. Safety depends on none
-//! of it, and nodes of 0.5.0 publish none.
+//! of it.
 //!
 //! A hint is three little-endian words: the cluster id, an epoch and a shard count.
 

@@ -6,6 +6,7 @@
 //! | `count`, `slot` | whether it may join, and acquiring the lease of a slot |
 //! | `arrivals`, `hint` | joining together with others |
 //! | `term` | the loop under one lease, and when to give that up |
+//! | `publisher` | writing its record |
 //! | `assignment`, `preparations`, `drain` | which shards to prepare, start and stop |
 //! | `failures`, `new_view` | restarting a handler with a higher token |
 //! | `tasks` | the tasks that run the handler |
@@ -19,6 +20,7 @@ mod failures;
 pub(crate) mod hint;
 mod new_view;
 mod preparations;
+mod publisher;
 mod slot;
 mod tasks;
 mod term;
@@ -30,7 +32,7 @@ use gossip::log;
 use tokio::time::{Instant, sleep, timeout_at};
 
 pub(crate) use self::context::Context;
-use self::term::{End, Term};
+use self::term::{End, Reason, Term};
 use crate::error::Error;
 use crate::handler::Handler;
 use crate::observer::Observer;
@@ -74,18 +76,15 @@ pub(crate) async fn run<H: Handler>(context: Arc<Context>, handler: Arc<H>) -> R
             Err(error) => Err(error),
         };
         let (least, most, long_term) = match end {
-            Ok(End::Failing) => (FAILED_DELAY_MIN, FAILED_DELAY_MAX, FAILED_DELAY_MAX),
+            Ok(End::GaveUp(Reason::HandlerFails)) => {
+                (FAILED_DELAY_MIN, FAILED_DELAY_MAX, FAILED_DELAY_MAX)
+            }
             _ => (REJOIN_DELAY_MIN, REJOIN_DELAY_MAX, LONG_TERM),
         };
         match end {
             Ok(End::Drained) => return Ok(()),
             // The next attempt finds out whether the conflict lasts.
             Ok(End::Conflict) => {}
-            Ok(End::Failing) => {
-                has_joined = true;
-                let reason = "its handler fails for most of its shards";
-                log_giving_up(group, reason);
-            }
             Ok(End::GaveUp(reason)) => {
                 has_joined = true;
                 log_giving_up(group, reason);
@@ -119,7 +118,7 @@ async fn back_off(
     Ok(())
 }
 
-fn log_giving_up(group: &str, reason: &'static str) {
-    let group = group.to_owned();
+fn log_giving_up(group: &str, reason: Reason) {
+    let (group, reason) = (group.to_owned(), reason.to_string());
     log::defer(move || tracing::warn!(group, reason, "gossip_shards.gave_up"));
 }

@@ -1,7 +1,6 @@
 //! A *term*: the time for which a participant holds one lease.
 
-use std::future::pending;
-use std::pin::Pin;
+use std::fmt;
 use std::sync::Arc;
 use std::time::Duration;
 
@@ -13,10 +12,10 @@ use super::assignment::Assignment;
 use super::context::Context;
 use super::count;
 use super::new_view::NewView;
+use super::publisher::Publisher;
 use crate::error::Error;
 use crate::handler::{Deadlines, Handler};
 use crate::observer::Observer;
-use crate::record::Record;
 use crate::roster::Roster;
 
 /// The task checks its lease so often within the stall deadline.
@@ -27,27 +26,47 @@ pub(super) enum End {
     /// The oldest participant has another shard count, or this node has an older lease in the
     /// group.
     Conflict,
-    /// The handler fails for most of the shards.
-    Failing,
-    /// The participant has lost its lease or has released it, for this reason.
-    GaveUp(&'static str),
+    /// The participant has lost its lease or has released it.
+    GaveUp(Reason),
+}
+
+#[derive(Clone, Copy)]
+pub(super) enum Reason {
+    LeaseEnded,
+    HandlerFails,
+    RecordNotDelivered,
+    RecordsMissing,
+}
+
+impl fmt::Display for Reason {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        f.write_str(match self {
+            Self::LeaseEnded => "its lease has ended",
+            Self::HandlerFails => "its handler fails for most of its shards",
+            Self::RecordNotDelivered => "its record does not get to other nodes",
+            Self::RecordsMissing => "the records of other participants do not arrive",
+        })
+    }
 }
 
 pub(super) struct Term<'a, H: Handler> {
     context: &'a Context,
     lease: Arc<Lease>,
+    phase: Phase,
     assignment: Assignment<'a, H>,
-    published: Option<Record>,
-    /// The wait for other nodes to have a record, and whether a newer one has been written since.
-    flush: Option<Flush>,
-    has_unflushed: bool,
-    /// The wait for the nodes that join together with this one, until it is over.
-    arrivals: Option<Arrivals>,
+    publisher: Publisher,
     new_view: NewView,
 }
 
-/// Yields whether the flush has ended in time.
-type Flush = Pin<Box<dyn Future<Output = bool> + Send>>;
+#[derive(Clone, Copy)]
+enum Phase {
+    /// The view with the grant has not arrived yet. An older one lacks participants.
+    AwaitingView(Arrivals),
+    /// The first record is published, and other nodes may be about to join too.
+    AwaitingArrivals(Arrivals),
+    Serving,
+    Stopping,
+}
 
 impl<'a, H: Handler> Term<'a, H> {
     pub(super) fn new(context: &'a Context, handler: &'a Arc<H>, lease: Lease) -> Self {
@@ -56,11 +75,9 @@ impl<'a, H: Handler> Term<'a, H> {
         Self {
             context,
             assignment: Assignment::new(context, handler, lease.clone()),
-            arrivals: Some(Arrivals::new(lease.token())),
+            phase: Phase::AwaitingView(Arrivals::new(lease.token())),
             lease,
-            published: None,
-            flush: None,
-            has_unflushed: false,
+            publisher: Publisher::default(),
             new_view: NewView::default(),
         }
     }
@@ -68,8 +85,8 @@ impl<'a, H: Handler> Term<'a, H> {
     pub(super) async fn run(mut self, observer: &mut Observer) -> Result<End, Error> {
         let end = self.serve(observer).await;
         self.stop_all().await;
-        // Handles may outlive the term, so dropping the lease would not release it. Once it has
-        // ended, its name may be that of another.
+        // The handlers may still have references to the lease, so it is released by name. If it has
+        // already ended, this node may hold a newer lease of that name, which must stay.
         if self.lease.peek().is_some() {
             // An error means that the node has stopped, and the lease with it.
             _ = self.context.node.release(self.lease.name().as_str()).await;
@@ -90,13 +107,7 @@ impl<'a, H: Handler> Term<'a, H> {
             if let Some(end) = self.step(observer.roster()).await? {
                 return Ok(end);
             }
-            let (wake_at, flush) = (self.next_deadline(), &mut self.flush);
-            let flushed = async {
-                match flush {
-                    Some(flush) => flush.await,
-                    None => pending().await,
-                }
-            };
+            let wake_at = self.next_deadline();
             tokio::select! {
                 biased;
                 _ = self.lease.expired() => {}
@@ -106,12 +117,11 @@ impl<'a, H: Handler> Term<'a, H> {
                 () = self.new_view.run() => {}
                 changed = observer.changed() => changed?,
                 () = self.assignment.call_ended() => {}
-                is_flushed = flushed => {
-                    // The others would wait for its records for ever.
+                is_flushed = self.publisher.flushed() => {
+                    // The other participants would wait for its record for ever.
                     if !is_flushed && observer.roster().members().len() > 1 {
-                        return Ok(End::GaveUp("its record does not get to other nodes"));
+                        return Ok(End::GaveUp(Reason::RecordNotDelivered));
                     }
-                    self.flush = None;
                 }
                 () = sleep_until(wake_at) => {}
             }
@@ -121,26 +131,26 @@ impl<'a, H: Handler> Term<'a, H> {
     /// Acts on the roster, and publishes the result. Returns how the term ends, if it does.
     async fn step(&mut self, roster: &Roster) -> Result<Option<End>, Error> {
         if self.lease.check().is_err() {
-            return Ok(Some(End::GaveUp("its lease has ended")));
+            return Ok(Some(End::GaveUp(Reason::LeaseEnded)));
         }
-        // The view with the grant may not have arrived. An older one lacks participants.
         let Some(view) = roster.view().filter(|_| roster.lists(&self.lease)) else {
             return Ok(self.assignment.is_draining().then_some(End::Drained));
         };
         if self.has_conflict(roster) {
             return Ok(Some(End::Conflict));
         }
-        if self.published.is_none() {
+        if let Phase::AwaitingView(arrivals) = self.phase {
             self.context.note_joined(&self.lease);
             count::remember(self.context, roster).await?;
-            self.publish(self.assignment.record(roster)).await?;
+            self.publisher.publish(self.context, self.assignment.record(roster)).await?;
+            self.phase = Phase::AwaitingArrivals(arrivals);
         }
-        if let Some(arrivals) = &mut self.arrivals {
+        if let Phase::AwaitingArrivals(arrivals) = &mut self.phase {
             let have_all_arrived = arrivals.update(self.context, roster);
             if !have_all_arrived && !self.assignment.is_draining() {
                 return Ok(None);
             }
-            self.arrivals = None;
+            self.phase = Phase::Serving;
         }
         self.assignment.update(roster, view.epoch());
         self.new_view.set_wanted(self.context, self.assignment.needs_new_view());
@@ -148,19 +158,20 @@ impl<'a, H: Handler> Term<'a, H> {
         if self.assignment.has_drained() {
             return Ok(Some(End::Drained));
         }
-        // If all fail, as in an outage of their database, moving the shards would not help.
+        // If the handlers of all participants fail, as in an outage of their database, moving the
+        // shards would not help.
         if self.assignment.keeps_failing() && roster.has_sound_others(self.context.node.id()) {
-            return Ok(Some(End::Failing));
+            return Ok(Some(End::GaveUp(Reason::HandlerFails)));
         }
         let now = Instant::now();
-        // By then a sound participant has handed over, and any other has lost its lease. So the
-        // fault is that this node does not get their records.
+        // Within this time, a shard's previous owner either hands it over or loses its lease. If the
+        // shard is still blocked after that, this node is not receiving the others' records.
         let Deadlines { prepare, stop, stall } = self.context.deadlines;
         let patience = prepare + stop + 2 * stall + 2 * view.lease_length();
         if self.assignment.blocked_since().is_some_and(|since| now >= since + patience) {
-            return Ok(Some(End::GaveUp("the records of other participants do not arrive")));
+            return Ok(Some(End::GaveUp(Reason::RecordsMissing)));
         }
-        self.publish(self.assignment.record(roster)).await?;
+        self.publisher.publish(self.context, self.assignment.record(roster)).await?;
         Ok(None)
     }
 
@@ -171,22 +182,10 @@ impl<'a, H: Handler> Term<'a, H> {
             || oldest_here.is_some_and(|oldest| oldest.token < self.lease.token())
     }
 
-    async fn publish(&mut self, record: Record) -> Result<(), Error> {
-        let state = self.context.node.state();
-        if self.published.as_ref() != Some(&record) {
-            state.set(self.context.group.record_key(), record.encode()).await?;
-            (self.published, self.has_unflushed) = (Some(record), true);
-        }
-        if self.flush.is_none() && std::mem::take(&mut self.has_unflushed) {
-            let stall = self.context.deadlines.stall;
-            self.flush = Some(Box::pin(async move { timeout(stall, state.flush()).await.is_ok() }));
-        }
-        Ok(())
-    }
-
     /// Stops all shards, and waits until their handlers have returned or have missed the deadline.
     async fn stop_all(&mut self) {
-        (self.arrivals, self.new_view) = Default::default();
+        self.phase = Phase::Stopping;
+        self.new_view = NewView::default();
         self.assignment.close();
         loop {
             // A handler that stops in time must find its lease still valid.
@@ -205,8 +204,10 @@ impl<'a, H: Handler> Term<'a, H> {
 
     fn next_deadline(&self) -> Instant {
         let check = Instant::now() + self.context.deadlines.stall / CHECKS_PER_STALL;
-        // Until the view lists the lease, the wait cannot end.
-        let arrivals = self.published.as_ref().and(self.arrivals.as_ref()).map(Arrivals::deadline);
+        let arrivals = match &self.phase {
+            Phase::AwaitingArrivals(arrivals) => Some(arrivals.deadline()),
+            Phase::AwaitingView(_) | Phase::Serving | Phase::Stopping => None,
+        };
         self.assignment.next_deadline().into_iter().chain(arrivals).fold(check, Instant::min)
     }
 }
