@@ -8,7 +8,7 @@ use clap::{Arg, Args as _, CommandFactory as _, Parser, Subcommand};
 
 use crate::args::Run;
 use crate::command::{
-    self, Shell, doctor, keys, lease, members, own, pool, store, voters, wait, watch, why,
+    self, Shell, doctor, keys, lease, level, members, own, pool, store, voters, wait, watch, why,
 };
 use crate::failure::Failure;
 use crate::settings::{Settings, with_variable};
@@ -122,7 +122,7 @@ pub(crate) enum Command {
     /// Show the cluster version (not a suspicion level), and the members that prevent raising it
     Level {
         #[command(subcommand)]
-        raise: Option<voters::Level>,
+        raise: Option<level::Level>,
     },
     /// Print a shell completion script
     Completions(command::help_files::Completions),
@@ -204,7 +204,7 @@ pub(crate) fn dispatch(args: Args, settings: Settings) -> Result<ExitCode, Failu
             Command::Handover => command::handover::run(&shell).await?,
             Command::NotifyExit(notify) => return notify.run(&shell),
             Command::Wrap(wrap) => return wrap.run(),
-            Command::Level { raise } => voters::level(raise, &shell).await?,
+            Command::Level { raise } => level::run(raise, &shell).await?,
             Command::Completions(completions) => completions.run(command_on_any_host())?,
             Command::Man(man) => man.run(command_on_any_host())?,
         }

@@ -7,6 +7,7 @@ pub(crate) mod help_files;
 pub(crate) mod keys;
 pub(crate) mod lease;
 pub(crate) mod leave;
+pub(crate) mod level;
 pub(crate) mod members;
 mod outage;
 pub(crate) mod own;

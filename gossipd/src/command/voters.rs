@@ -3,6 +3,7 @@
 use std::time::Duration;
 
 use axum::http::Method;
+use gossip::NodeId;
 use gossip::report::{DenialReason, Report, VoterCondition};
 use tokio::time::sleep;
 
@@ -60,7 +61,7 @@ async fn change(shell: &Shell, mut voters: Vec<String>) -> Result<(), Failure> {
     let before =
         shell.agent().await?.get("/v1/view").await?.parse::<gossip::report::View>()?.voters;
     voters.sort_unstable();
-    let same = before.iter().map(|name| name.as_str()).eq(voters.iter().map(String::as_str));
+    let same = are_same(&before, &voters);
     let events = shell.agent().await?.outcomes().await?;
     let wanted = answer::Voters { voters: voters.clone() };
     shell.agent().await?.call(Method::PUT, "/v1/voters", Some(&wanted)).await?;
@@ -87,20 +88,15 @@ async fn wait_until_heard(shell: &Shell) -> Result<(), Failure> {
     Ok(())
 }
 
-/// Waits until a view names these voters. If they are the `same` as before, their new disks are to
-/// get the votes, and only a view after the change has begun says that.
+/// Waits until a view names these voters. If the names are the `same` as before, the change gives
+/// the votes to new disks. The names then prove nothing, so this first waits for the change to begin.
 async fn outcome(mut events: Lines, voters: &[String], same: bool) -> Result<(), Failure> {
     let mut began = !same;
     while let Some(event) = events.event().await? {
         match event.line.report {
             Report::View(view) => {
                 began |= view.next.is_some();
-                let vote = view
-                    .voters
-                    .iter()
-                    .map(|name| name.as_str())
-                    .eq(voters.iter().map(String::as_str));
-                if began && vote && view.next.is_none() {
+                if began && are_same(&view.voters, voters) && view.next.is_none() {
                     return Ok(());
                 }
             }
@@ -129,41 +125,6 @@ async fn outcome(mut events: Lines, voters: &[String], same: bool) -> Result<(),
     Err(Failure::Failed("the agent has ended before the voters have decided".to_owned()))
 }
 
-/// `gossipd level`
-#[derive(Debug, clap::Subcommand)]
-pub(crate) enum Level {
-    /// Raise the cluster version now. After that, no member can be downgraded to an earlier release
-    Raise,
-}
-
-pub(crate) async fn level(raise: Option<Level>, shell: &Shell) -> Result<(), Failure> {
-    let mut agent = shell.agent().await?;
-    if let Some(Level::Raise) = raise {
-        shell.done(&agent.call(Method::PUT, "/v1/level", None::<&()>).await?)?;
-        shell.explain(
-            "The voters raise the cluster version for good, unless it is the highest already. Run \
-             `gossipd level` to see the result.",
-        );
-        return Ok(());
-    }
-    let answer = agent.get("/v1/level").await?;
-    shell.print(&answer, |level: Report| match level {
-        Report::Level { level, next: None, .. } => {
-            format!("cluster version {level}, the highest of this release")
-        }
-        Report::Level { level, next: Some(next), behind, .. } if behind.is_empty() => {
-            format!(
-                "cluster version {level}. It becomes {next} once all have run this release for \
-                 long enough (--raise-after)"
-            )
-        }
-        Report::Level { level, next: Some(next), behind, .. } => {
-            let behind: Vec<_> = behind.iter().map(|name| plain(name.as_str())).collect();
-            format!(
-                "cluster version {level}. Upgrade or start {}: they keep it from becoming {next}",
-                behind.join(", ")
-            )
-        }
-        _ => "the agent's answer is of another release".to_owned(),
-    })
+fn are_same(voters: &[NodeId], names: &[String]) -> bool {
+    voters.iter().map(NodeId::as_str).eq(names.iter().map(String::as_str))
 }
