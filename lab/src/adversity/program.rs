@@ -420,19 +420,11 @@ fn list(scenarios: &[Scenario]) -> String {
 }
 
 fn duration(text: &str) -> Result<Duration, String> {
-    let wrong = || format!("`{text}` is no length of time: write for instance 90s, 30m or 8h");
-    let (number, unit) = text.split_at(text.find(|c: char| c.is_alphabetic()).ok_or_else(wrong)?);
-    let factor = match unit {
-        "s" => 1,
-        "m" => 60,
-        "h" => 3600,
-        _ => return Err(wrong()),
-    };
-    let number: u64 = number.parse().map_err(|_| wrong())?;
     // The limit of one week keeps the arithmetic far from overflow.
-    let seconds =
-        number.checked_mul(factor).filter(|s| (1..=604_800).contains(s)).ok_or_else(wrong)?;
-    Ok(Duration::from_secs(seconds))
+    let range = Duration::from_secs(1)..=Duration::from_hours(7 * 24);
+    humantime::parse_duration(text).ok().filter(|length| range.contains(length)).ok_or_else(|| {
+        format!("`{text}` is not a time from 1s to a week: write for instance 90s, 30m or 8h")
+    })
 }
 
 /// A progress bar on standard error. Invisible if that is not a terminal.
@@ -460,7 +452,7 @@ mod tests {
     fn arguments_are_well_formed_and_refused_with_advice() {
         Arguments::command().debug_assert();
         assert_eq!(duration("30m"), Ok(Duration::from_mins(30)));
-        for text in ["30", "m", "3 days", "0s", "9999999h"] {
+        for text in ["30", "m", "3 moons", "8 days", "0s", "9999999h"] {
             assert!(duration(text).unwrap_err().contains("write for instance"), "{text}");
         }
         let error = choose(&parsed(&["--scenario", "meteor"])).unwrap_err().to_string();

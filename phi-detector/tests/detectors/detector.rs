@@ -1,28 +1,10 @@
 //! The guarantees of the calibrated detector beyond the common contract.
 
+use crate::noise::Noise;
 use phi_detector::{Arrival, Config, ConfigError, PhiDetector};
 use std::time::Duration;
 
 const SECOND: Duration = Duration::from_secs(1);
-
-/// A deterministic random number generator: splitmix64.
-struct Noise(u64);
-
-impl Noise {
-    fn uniform(&mut self) -> f64 {
-        self.0 = self.0.wrapping_add(0x9E37_79B9_7F4A_7C15);
-        let mut z = self.0;
-        z = (z ^ (z >> 30)).wrapping_mul(0xBF58_476D_1CE4_E5B9);
-        z = (z ^ (z >> 27)).wrapping_mul(0x94D0_49BB_1331_11EB);
-        ((z ^ (z >> 31)) >> 11) as f64 / (1_u64 << 53) as f64
-    }
-
-    /// A Pareto-distributed number of at least `least`. The smaller the index, the heavier the
-    /// tail.
-    fn pareto(&mut self, least: f64, index: f64) -> f64 {
-        least * (1.0 - self.uniform()).powf(-1.0 / index)
-    }
-}
 
 fn detector() -> PhiDetector {
     PhiDetector::new(Config::unbounded(SECOND)).unwrap()
@@ -72,7 +54,7 @@ fn assert_never_overconfident(what: &str, n: u32, gap: impl FnMut(u32) -> f64) {
 #[test]
 fn it_is_calibrated_on_all_kinds_of_links() {
     let n = 60_000;
-    let mut noise = Noise(1);
+    let mut noise = Noise::new(1);
     assert_never_overconfident("uniform jitter", n, |_| 0.9 + 0.2 * noise.uniform());
     assert_never_overconfident("exponential gaps", n, |_| -(1.0 - noise.uniform()).ln());
     assert_never_overconfident("Pareto pauses", n, |_| 1.0 + noise.pareto(0.001, 0.9));
@@ -83,7 +65,7 @@ fn it_is_calibrated_on_all_kinds_of_links() {
 #[test]
 fn it_stays_calibrated_when_the_link_changes() {
     let n = 60_000;
-    let mut noise = Noise(2);
+    let mut noise = Noise::new(2);
     assert_never_overconfident("a regime of days", n, |i| {
         1.0 + noise.pareto(if i / 20_000 % 2 == 0 { 0.001 } else { 0.1 }, 1.2)
     });
@@ -118,7 +100,7 @@ fn an_adversary_has_to_wait_exponentially_longer() {
 #[test]
 fn one_missing_heartbeat_gives_a_higher_level_on_a_good_link() {
     let (good, last) = regular(10_000);
-    let mut noise = Noise(4);
+    let mut noise = Noise::new(4);
     let (mut bad, mut now) = (detector(), Duration::ZERO);
     for seq in 0..10_000 {
         now += SECOND.mul_f64(if noise.uniform() < 0.1 { 2.0 } else { 1.0 });
@@ -300,7 +282,7 @@ fn a_prior_serves_a_detector_that_learns_the_interval_too() {
 
 #[test]
 fn restore_preserves_the_learnt_state() {
-    let (mut detector, mut now, mut noise) = (detector(), Duration::ZERO, Noise(6));
+    let (mut detector, mut now, mut noise) = (detector(), Duration::ZERO, Noise::new(6));
     for seq in 0..5_000 {
         now += SECOND.mul_f64(1.0 + noise.pareto(0.01, 1.1));
         detector.heartbeat(seq, now);
@@ -422,7 +404,7 @@ fn the_interval_is_learnt_from_send_times_if_there_are_any() {
         PhiDetector::new(Config::learning()).unwrap(),
         PhiDetector::new(Config::learning()).unwrap(),
     );
-    let mut noise = Noise(5);
+    let mut noise = Noise::new(5);
     for seq in 0..17 {
         let sent = ms(100) * seq;
         let now = SECOND * 1_000 + sent + ms(80).mul_f64(noise.uniform());

@@ -13,6 +13,7 @@ mod forgiving;
 mod golden;
 mod limit;
 mod monitor;
+mod noise;
 mod numbers;
 mod peer_set;
 mod probing;

@@ -1,6 +1,7 @@
 //! The guarantees of `ProbingDetector`, the detector that also uses probes.
 
 use crate::contract;
+use crate::noise::Noise;
 
 use phi_detector::{AccrualDetector, Arrival, Config, ConfigError, PhiDetector, ProbingDetector};
 use std::assert_matches;
@@ -11,19 +12,6 @@ const MS: Duration = Duration::from_millis(1);
 
 fn detector() -> ProbingDetector {
     ProbingDetector::new(Config::unbounded(SECOND), 50 * MS).unwrap()
-}
-
-/// A deterministic random number generator: splitmix64.
-struct Noise(u64);
-
-impl Noise {
-    fn uniform(&mut self) -> f64 {
-        self.0 = self.0.wrapping_add(0x9E37_79B9_7F4A_7C15);
-        let mut z = self.0;
-        z = (z ^ (z >> 30)).wrapping_mul(0xBF58_476D_1CE4_E5B9);
-        z = (z ^ (z >> 27)).wrapping_mul(0x94D0_49BB_1331_11EB);
-        ((z ^ (z >> 31)) >> 11) as f64 / (1_u64 << 53) as f64
-    }
 }
 
 /// An observer that probes this long after each heartbeat, and immediately gets this many replies.
@@ -88,7 +76,7 @@ struct Link {
 
 impl Link {
     fn new(loss: f64) -> Self {
-        Self { noise: Noise(7), loss, stopped: Duration::ZERO }
+        Self { noise: Noise::new(7), loss, stopped: Duration::ZERO }
     }
 
     fn passes(&mut self) -> bool {
@@ -289,7 +277,7 @@ fn learnt_state_carries_over_to_another_detector() {
 fn pooled_answers_count_together() {
     let learnt = |seed| {
         let mut detector = detector();
-        simulate(&mut detector, &mut Link { noise: Noise(seed), ..Link::new(0.1) }, 2_000);
+        simulate(&mut detector, &mut Link { noise: Noise::new(seed), ..Link::new(0.1) }, 2_000);
         (detector.heartbeats().learnt(), detector.learnt_answers())
     };
     let ((heartbeats, one), (_, other)) = (learnt(1), learnt(2));
