@@ -45,7 +45,7 @@ settings! {
     /// Neighbours get these heartbeats in turns, so a crash is detected about as soon as at the
     /// full rate. A node uses the full rate between a voter and the nodes that get its renewals,
     /// while it has updates to send, on links that are new or have lost a heartbeat, if it has few
-    /// neighbours, and towards nodes with another interval or of a release without this setting.
+    /// neighbours, and towards nodes with another interval.
     watch_interval: Duration as Time = (400 * MS).clamp(interval, 4 * interval),
         check duration(interval, 4 * interval);
 

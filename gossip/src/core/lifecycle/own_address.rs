@@ -117,10 +117,6 @@ impl OwnAddress {
         self.claim.take()
     }
 
-    pub(crate) fn is_learnt(&self) -> bool {
-        self.learnt
-    }
-
     /// Whether the address is learnt, and no other host has observed it yet.
     pub(crate) fn is_unconfirmed(&self) -> bool {
         self.learnt && self.basis.is_none_or(|basis| basis.scope < Scope::OtherHost)
@@ -131,12 +127,6 @@ impl OwnAddress {
     pub(crate) fn next_to_ask(&mut self, count: usize, random: impl FnOnce() -> usize) -> usize {
         let next = self.last_asked.map_or_else(random, |last| (last + 1) % count);
         *self.last_asked.insert(next)
-    }
-
-    /// Treats the address as learnt although it is specified, so that it follows the peers'
-    /// observations.
-    pub(crate) fn follow_peers(&mut self) {
-        self.learnt = true;
     }
 
     /// Records an observation, and returns the new address if it replaces `own`.

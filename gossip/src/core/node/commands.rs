@@ -75,19 +75,6 @@ impl Node {
         self.seeds.poll_refresh()
     }
 
-    /// Tells a new node that this process's previous incarnation learnt its address from other
-    /// nodes, so it must follow changes. [`rejoin`](Self::rejoin) includes this.
-    #[cfg_attr(feature = "internals", visibility::make(pub))]
-    pub(crate) fn set_address_learnt(&mut self) {
-        self.own_address.follow_peers();
-    }
-
-    /// Whether this node has learnt its address from other nodes.
-    #[cfg_attr(feature = "internals", visibility::make(pub))]
-    pub(crate) fn is_address_learnt(&self) -> bool {
-        self.own_address.is_learnt()
-    }
-
     /// Adds members from a list that an earlier incarnation saved, or that comes with the
     /// deployment.
     ///

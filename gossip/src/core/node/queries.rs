@@ -54,12 +54,6 @@ impl Node {
         self.describe(self.membership.members.iter_listed())
     }
 
-    /// Like [`members`](Self::members), without the [unreachable](crate::Event::Unreachable) ones,
-    /// which add nothing to the cost.
-    pub fn reachable_members(&self) -> impl Iterator<Item = Member> {
-        self.describe(self.membership.members.iter())
-    }
-
     /// The member with this name, if this node knows it.
     pub fn member(&self, id: &NodeId) -> Option<Member> {
         let key = id.key();

@@ -106,8 +106,7 @@ impl Context {
     }
 
     /// Whether this node may adopt a view of this epoch. A cluster of voters with disks has no
-    /// takeover, so such a view is from a misconfigured node: one of 0.3.0, or one that has started
-    /// before the bootstrap (K8).
+    /// takeover, so such a view is from a node that was given a store by mistake (K8).
     pub(super) fn may_follow(&self, epoch: Epoch) -> bool {
         let is_embedded = match self.newest_view() {
             Some(own) => !own.epoch.is_from_store(),

@@ -8,7 +8,7 @@ use std::sync::Arc;
 
 use serde::{Deserialize, Serialize};
 
-use crate::core::consensus::paxos::{Acceptor, RegisterMessage};
+use crate::core::consensus::paxos::Acceptor;
 use crate::core::types::identity::Incarnation;
 use crate::core::types::view::{Epoch, InitialVoters, LeaseLength, View};
 
@@ -167,14 +167,6 @@ impl HardState {
             }
         }
         result
-    }
-
-    /// Changes what this voter has promised and accepted.
-    pub fn change_acceptor(
-        &mut self,
-        act: impl FnOnce(&mut Acceptor) -> RegisterMessage,
-    ) -> RegisterMessage {
-        self.change(|durable| act(&mut durable.acceptor))
     }
 
     /// The next state to write, if there is one and no other is being written.
