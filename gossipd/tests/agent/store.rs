@@ -175,6 +175,27 @@ fn a_killed_sole_voter_leads_again_without_a_grace_period() {
     assert!(token(&agent) > before);
 }
 
+#[tokio::test]
+async fn a_voter_that_left_while_the_store_was_down_leads_again_without_a_grace_period() {
+    if !skip::kernel::has_subreapers() || !installed("an outage of etcd", EtcdCluster::PROGRAMS) {
+        return;
+    }
+    let mut etcd = EtcdCluster::start(loopback(), 1, None).expect("etcd starts");
+    let store = format!("etcd://{}/gossip/test", etcd.endpoints()[0]);
+    let init = gossipd().args(["store", "init", "--store", &store]).output().expect("it runs");
+    assert!(init.status.success(), "{init:?}");
+    let options = ["--store", &store, "--store-grace", "never", "--lease-length", "2s"];
+    let mut agent = Agent::start("n1", None, &options);
+    let before = token(&agent);
+
+    etcd.kill(0);
+    assert_eq!(agent.json(&["leave"])["reason"], "left");
+    agent.process.end().await;
+    etcd.start_member(0).expect("etcd starts again");
+    agent.restart_unchanged();
+    assert!(token(&agent) > before);
+}
+
 #[test]
 fn a_handover_with_a_store_says_that_it_ends_the_holder() {
     if !skip::kernel::has_subreapers() || !installed("a handover with etcd", EtcdCluster::PROGRAMS)

@@ -11,7 +11,8 @@ use crate::{Event, NodeId};
 const PRESENT_MAX: usize = 20;
 
 const RESTARTED_ADVICE: &str = "these voters have restarted, and their votes ended with their \
-     processes. To avoid this wait, set exit_dir to a directory that survives a restart";
+     processes. The wait ends early if they have found the exit files of those processes, for \
+     which their exit_dir must survive a restart";
 
 /// What a warning says about the cluster, beyond its event.
 pub(super) struct Circumstances {

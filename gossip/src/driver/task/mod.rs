@@ -122,8 +122,11 @@ impl Task {
             log::defer(move || tracing::info!(reason = %text, "gossip.stopped"));
         }
         // After any other end, the files stay as they are, so that the exit of the process is still
-        // reported.
-        if !matches!(reason, StopReason::Left { .. }) {
+        // reported. So they do if the store has not recorded that this voter has retired, because
+        // the next process can then do that in its place (K9).
+        let quorum = self.core.quorum();
+        let keeps_vote = quorum.store().is_some() && !quorum.has_retired();
+        if keeps_vote || !matches!(reason, StopReason::Left { .. }) {
             self.exit_files = None;
         }
         let Self {

@@ -310,6 +310,7 @@ async fn takeover_warning(restarts: bool) -> Result<Option<String>, Box<dyn std:
 async fn a_takeover_names_the_voters_that_have_restarted_and_does_not_blame_the_network() {
     if let Some(warning) = takeover_warning(true).await.expect("runs") {
         assert!(warning.contains("have restarted") && !warning.contains("UDP"), "{warning}");
+        assert!(!warning.contains("set exit_dir"), "it may be set: {warning}");
     }
 }
 
