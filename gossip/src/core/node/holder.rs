@@ -73,6 +73,9 @@ pub enum LeaseWait {
     Held(Holder),
     /// The node has no view from its [store](crate::store) yet.
     Store,
+    /// The [store](crate::store) fails, so nothing can be decided. A voter learns that from its own
+    /// requests. Another node learns it from the voters, after at most 30 s of the outage.
+    StoreUnavailable,
     /// The cluster has the most leases that it can, so a request for another is denied.
     Full,
     /// The node has [another history](crate::Event::OtherHistory) than most voters.
@@ -100,6 +103,10 @@ impl fmt::Display for LeaseWait {
             Self::Store => f.write_str(
                 "this node has no view yet: it cannot use its store, or the record is missing and \
                  it waits for the grace period",
+            ),
+            Self::StoreUnavailable => f.write_str(
+                "the store cannot be used, and no lease is granted without it: check that it is \
+                 running, and that the members can reach it",
             ),
             Self::NoVoters => f.write_str(
                 "this node knows of no voters, and only voters grant leases: start one, three or \
@@ -190,9 +197,15 @@ impl Core {
             });
         }
         // In a large cluster, the voters vouch only for nodes that vote or want a lease.
-        if self.quorum().relies_on_vouchers()
-            && self.quorum().lease_until().passed_on_either(now.into())
+        let lacks_quorum = self.quorum().relies_on_vouchers()
+            && self.quorum().lease_until().passed_on_either(now.into());
+        // An outage also stops the vouchers and keeps a crashed holder listed, so it comes first.
+        if (lacks_quorum || self.quorum().holds(lease).is_none())
+            && self.voting.is_store_unavailable(&self.cx, &self.membership)
         {
+            return Some(LeaseWait::StoreUnavailable);
+        }
+        if lacks_quorum {
             let lost = self.voter_health().filter(VoterHealth::is_lost);
             return Some(lost.map_or(LeaseWait::NoQuorum, LeaseWait::VotersLost));
         }

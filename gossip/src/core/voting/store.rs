@@ -8,6 +8,7 @@ use super::{Surroundings, Voting};
 use crate::core::consensus::quorum::{Mismatch, Situation, StoreEngine, read_period};
 use crate::core::context::Context;
 use crate::core::lifecycle::End;
+use crate::core::membership::Membership;
 use crate::core::types::identity::Identity;
 use crate::core::types::metadata::Metadata;
 use crate::core::types::store::{StoreReply, StoreRequest, StoreStatus};
@@ -51,6 +52,19 @@ impl Voting {
 
     pub(crate) fn store_status(&self, now: Duration) -> Option<StoreStatus> {
         self.quorum.store_status(now)
+    }
+
+    /// Whether the store keeps this node from getting a decision, as far as it knows.
+    pub(crate) fn is_store_unavailable(&self, cx: &Context, membership: &Membership) -> bool {
+        let Some(view) = self.view() else { return false };
+        let voters = &view.voter_config.voters;
+        let marked =
+            voters.iter().filter(|(_, name)| voter_mark(membership, name) == Some(NO_STORE));
+        // A node that does not vote needs the store itself only for a takeover.
+        let needs_store =
+            self.is_voter(cx) || self.quorum.store().is_some_and(StoreEngine::lacks_voters);
+        let fails = self.store_status(cx.now.boot).is_some_and(|status| status.error.is_some());
+        (needs_store && fails) || 2 * marked.count() > voters.len()
     }
 
     /// How this node must stop, if the record in the store is not its cluster's.
