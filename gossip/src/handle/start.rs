@@ -222,6 +222,16 @@ impl Builder {
         // An exit notice is a UDP datagram.
         let exit_dirs =
             if has_udp_socket { self.exit.dirs(self.data_dir.as_ref()) } else { Vec::new() };
+        // Elsewhere, an exit directory would not help.
+        if cfg!(target_os = "linux")
+            && has_udp_socket
+            && self.store.is_some()
+            && exit_dirs.is_empty()
+        {
+            let advice = "if most voters crash together, no lease is granted for the store's grace \
+                          period: set exit_dir to a directory that survives a restart";
+            log::defer(move || tracing::warn!(advice, "gossip.exit_dir_missing"));
+        }
         let platform = self.platform;
         let seeds = Seeds::new(platform.resolve(seeds), bound, addr)?;
 

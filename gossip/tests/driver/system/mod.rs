@@ -15,6 +15,8 @@ mod own_address;
 #[cfg(target_os = "linux")]
 mod refusals;
 mod sockets;
+#[cfg(target_os = "linux")]
+mod warnings;
 
 use std::assert_matches;
 use std::net::SocketAddr;

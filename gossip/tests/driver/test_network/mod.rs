@@ -31,7 +31,7 @@ const SECOND: Duration = Duration::from_secs(1);
 
 /// Runs the calling test in a process of its own, and returns what that prints to its standard
 /// error. `None` in that process.
-fn output_of_own_process() -> Option<String> {
+pub(crate) fn output_of_own_process() -> Option<String> {
     const SECOND_PROCESS: &str = "GOSSIP_TEST_SECOND_PROCESS";
     if std::env::var_os(SECOND_PROCESS).is_some() {
         return None;
