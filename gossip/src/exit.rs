@@ -33,6 +33,9 @@
 //! the new process, pass that value to [`Builder::start_from`](crate::Builder::start_from). The
 //! documentation of `hand_over` has an example.
 
+// For `gossipd doctor`.
+#[doc(hidden)]
+pub use crate::driver::exit::file_system::remote_file_system;
 pub use crate::driver::exit::notify::{NotifyError, Outcome, files, notify};
 pub use crate::driver::exit::writer::DIR_VARIABLE;
 pub use crate::driver::handover::Handover;

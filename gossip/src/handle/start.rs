@@ -2,6 +2,7 @@
 
 use std::net::{Ipv4Addr, UdpSocket};
 use std::panic::catch_unwind;
+use std::path::PathBuf;
 use std::sync::{Arc, Mutex};
 use std::thread;
 use std::time::Duration;
@@ -16,6 +17,7 @@ use super::listen::{Listener, advertised};
 use super::{Builder, Node, Shared};
 use crate::core::types::identity::StorageId;
 use crate::driver::error::StartError;
+use crate::driver::exit::file_system::remote_file_system;
 use crate::driver::exit::writer::{ExitFiles, ExitSetup};
 use crate::driver::first_node::Origin;
 use crate::driver::handover::Handover;
@@ -24,6 +26,7 @@ use crate::driver::platform::BoxFuture;
 use crate::driver::seed_parsing::Seed;
 use crate::driver::seeds::Seeds;
 use crate::driver::shared_status::SharedStatus;
+use crate::driver::storage_writer::Opened;
 use crate::driver::store_thread::StoreThread;
 use crate::driver::write_queue::WRITES_MAX;
 use crate::driver::{self, Handles, Launch, Status};
@@ -238,13 +241,16 @@ impl Builder {
         let handover = usable_handover(&platform, handover, &config, &id, self.store.is_some());
         let (storage, mut identity, handover) = identify(
             &platform,
-            self.data_dir,
+            self.data_dir.clone(),
             self.abandon_founding,
             &config,
             id.clone(),
             handover,
         )
         .await?;
+        if !is_virtual && let Some((opened, dir)) = storage.as_ref().zip(self.data_dir) {
+            warn_of_remote_dir(opened, dir, &config, &id);
+        }
         if self.store.is_some() {
             // The vote belongs to this process alone.
             identity.storage = StorageId(platform.random().map_err(StartError::Random)?);
@@ -350,6 +356,27 @@ fn check_store(config: &Config, has_data_dir: bool, has_addr: bool) -> Result<()
         return Ok(());
     };
     Err(StartError::Store { problem })
+}
+
+/// Warns if this node votes, or may be chosen to, and its directory is on a network file system.
+fn warn_of_remote_dir(opened: &Opened, dir: PathBuf, config: &Config, id: &NodeId) {
+    let Opened { storage, worker } = opened;
+    let is_voter = match &storage.durable().view {
+        Some(view) => view.voter_config.vouches(&storage.id()),
+        None => config.voters().contains(id),
+    };
+    if !is_voter && !config.auto_voters {
+        return;
+    }
+    // The disk may hang, so only its own thread touches it.
+    drop(worker.run(move || {
+        let Some(kind) = remote_file_system(&dir) else { return };
+        let advice = "a network or FUSE file system can roll a voter's directory back, or let two \
+                      processes use it, and a lease can then have two holders: use a local disk";
+        log::defer(move || {
+            tracing::warn!(path = %dir.display(), kind, advice, "gossip.data_dir_remote");
+        });
+    }));
 }
 
 /// The current runtime, if it has timers, and I/O if that is needed.

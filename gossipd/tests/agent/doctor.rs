@@ -185,3 +185,36 @@ fn a_voter_that_starts_late_with_another_lease_length_is_no_longer_called_missin
         found.contains("lease length (5s here, and 1s on another)") && !found.contains("missing")
     });
 }
+
+#[test]
+fn the_log_and_the_doctor_name_the_remote_file_system_of_a_voter() {
+    // The mount and its daemon end with the namespaces.
+    let run = |dir: &std::path::Path, script: &str| {
+        let mut shell = crate::process::unshare(&["--mount", "--pid", "--kill-child"])?;
+        shell.args(["sh", "-ec", &format!("mkdir -p disk fuse; bindfs disk fuse; {script}")]);
+        shell.arg(env!("CARGO_BIN_EXE_gossipd")).current_dir(dir).output().ok()
+    };
+    for (data, voter, warns) in [("fuse", "n1", true), ("fuse", "n2", false), ("disk", "n1", false)]
+    {
+        let dir = tempfile::tempdir().expect("a directory");
+        let Some(probe) = run(dir.path(), "true") else { return };
+        if !probe.status.success() {
+            skip::missing("fuse", "Install bindfs, and allow the use of /dev/fuse.");
+            return;
+        }
+        let script = format!(
+            "$0 --socket s run --cluster {cluster} --name n1 --bind 127.0.0.1:0 --voters {voter} \
+                --data $PWD/{data}/n1 &
+             $0 --socket s wait ready --timeout 60s
+             $0 --socket s doctor || true
+             $0 --socket s leave
+             wait",
+            cluster = crate::agents::cluster_name()
+        );
+        let output = run(dir.path(), &script).expect("it has run before");
+        assert!(output.status.success(), "{output:?}");
+        let [said, log] = [&output.stdout, &output.stderr].map(|it| String::from_utf8_lossy(it));
+        assert_eq!(log.contains("gossip.data_dir_remote"), warns, "{log}");
+        assert_eq!(said.contains("file system (FUSE)"), data == "fuse", "{said}");
+    }
+}

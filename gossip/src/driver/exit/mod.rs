@@ -3,7 +3,7 @@
 //! `format` is the file's encoding. `writer` keeps the file locked and current while the process
 //! runs. `notify` takes the lock afterwards, and sends the notice.
 
-mod file_system;
+pub(crate) mod file_system;
 mod format;
 pub(crate) mod notify;
 pub(crate) mod writer;

@@ -5,6 +5,7 @@ use std::io::{self, Write as _};
 use std::path::Path;
 use std::time::{Duration, Instant};
 
+use gossip::exit::remote_file_system;
 use rustix::fs::statvfs;
 
 use super::finding::Finding;
@@ -24,15 +25,16 @@ pub(super) fn check(state: &AgentState) -> Option<Finding> {
         )
     };
     // Without voters, the directory holds nothing that safety depends on.
-    let kind = kind(dir).filter(|_| state.view.is_some() || state.setting("voters").is_some());
+    let has_voters = state.view.is_some() || state.setting("voters").is_some();
+    if has_voters && let Some(kind) = remote_file_system(Path::new(dir)) {
+        let message = format!(
+            "{dir} is on a network or FUSE file system ({kind}), where promises may get lost: use \
+             a local disk"
+        );
+        return Some(Finding::wrong(CHECK, message));
+    }
+    let kind = kind(dir).filter(|_| has_voters);
     Some(match (kind, free_bytes(Path::new(dir)), sync_time(Path::new(dir))) {
-        (Some(kind), ..) if REMOTE.contains(&&*kind) => {
-            let message = format!(
-                "{dir} is on a network file system ({kind}), where promises may get lost: use a \
-                 local disk"
-            );
-            Finding::wrong(CHECK, message)
-        }
         (Some(kind), ..) if kind == "tmpfs" => Finding::wrong(
             CHECK,
             format!(
@@ -57,9 +59,6 @@ pub(super) fn check(state: &AgentState) -> Option<Finding> {
         ),
     })
 }
-
-const REMOTE: [&str; 8] =
-    ["nfs", "nfs4", "cifs", "smb3", "9p", "ceph", "fuse.sshfs", "fuse.glusterfs"];
 
 /// The kind of the file system that a directory is on.
 fn kind(dir: &str) -> Option<String> {
