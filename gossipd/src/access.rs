@@ -32,9 +32,9 @@ pub(crate) enum Caller {
 enum Permission {
     /// Ask for health and metrics.
     Probe,
-    /// Read anything but the keys and values of the state.
+    /// Read anything but the keys and values of the state, and the bodies of broadcasts.
     Read,
-    /// Set metadata, read and write state, and hold leases.
+    /// Set metadata, read and write state, read broadcasts, and hold leases.
     Use,
     /// Change the cluster: voters, the length of leases. Make this member leave or pause.
     Manage,

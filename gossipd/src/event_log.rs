@@ -12,6 +12,7 @@ use gossip::{Node, NodeId};
 use tokio::sync::watch;
 
 use crate::answer::{EventId, EventRecord};
+use crate::print::plain;
 use crate::task::spawn;
 use crate::time;
 
@@ -68,6 +69,18 @@ impl Entry {
         let json: Bytes = serde_json::to_vec(&record).unwrap_or_default().into();
         let subject = serde_json::from_slice(&json).ok().and_then(|Subject { node }| node);
         Self { record, text, json, subject }
+    }
+
+    /// The event for a reader that may not see the application's data: a broadcast has an empty
+    /// body.
+    pub(crate) fn without_body(self: Arc<Self>) -> Arc<Self> {
+        let Report::Told { node, topic, .. } = &self.record.line.report else { return self };
+        let text = format!("{} broadcasts on {}", plain(node.as_str()), topic.escape_debug());
+        let mut record = self.record.clone();
+        if let Report::Told { body, .. } = &mut record.line.report {
+            body.clear();
+        }
+        Arc::new(Self::new(record, text))
     }
 
     /// About how much memory it takes. The typed event is about as large as its JSON.

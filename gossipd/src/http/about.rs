@@ -10,7 +10,7 @@ use gossip::{Incarnation, NodeId, Status, Suspicion, Verdict};
 
 use super::json::Json;
 use super::request::Named;
-use crate::access::ToRead;
+use crate::access::{ToRead, ToUse};
 use crate::answer::{About, DescribedEvent, Member, ObserverOpinion, Problem, finite_phi};
 use crate::event_log::Entry;
 
@@ -19,6 +19,7 @@ const EVENTS_MAX: usize = 40;
 
 pub(super) async fn about(
     ToRead(agent): ToRead,
+    to_use: Result<ToUse, Problem>,
     Named(name): Named,
 ) -> Result<Json<About>, Problem> {
     let id = NodeId::new(&name).map_err(|error| Problem::invalid(error.to_string()))?;
@@ -30,6 +31,9 @@ pub(super) async fn about(
         (node.member(&id).await?, node.verdict(&id).await?, node.view().await?);
     let mut entries = agent.event_log().entries();
     entries.retain(|entry| entry.subject.as_ref() == Some(&id));
+    if to_use.is_err() {
+        entries = entries.into_iter().map(Entry::without_body).collect();
+    }
     let voters = node.voter_health().await?.map(|health| health.voters).unwrap_or_default();
     let vote = voters.into_iter().find(|(voter, _)| *voter == id);
     if member.is_none() && vote.is_none() && entries.is_empty() && verdict == Verdict::Undecided {

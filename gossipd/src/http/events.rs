@@ -1,5 +1,7 @@
 //! The stream of events: server-sent events, JSON lines, or text.
 
+use std::sync::Arc;
+
 use axum::body::Bytes;
 use axum::http::{HeaderMap, header};
 use axum::response::{IntoResponse as _, Response};
@@ -8,7 +10,7 @@ use serde::Deserialize;
 
 use super::request::{Flag, Params};
 use super::watch::{Format, Watcher};
-use crate::access::ToRead;
+use crate::access::{ToRead, ToUse};
 use crate::answer::{EventId, EventRecord, Problem};
 use crate::event_log::{Entry, Read};
 use crate::time;
@@ -35,6 +37,7 @@ pub(super) struct Wanted {
 
 pub(super) async fn events(
     ToRead(agent): ToRead,
+    to_use: Result<ToUse, Problem>,
     Params(wanted): Params<Wanted>,
     watcher: Watcher,
     headers: HeaderMap,
@@ -48,13 +51,18 @@ pub(super) async fn events(
     let (format, log) = (watcher.format, agent.event_log());
     let own = agent.node().id().clone();
     let is_wanted = move |entry: &Entry| wanted.opinions.0 || !is_opinion_of_another(entry, &own);
+    let sees_bodies = to_use.is_ok();
+    let show = move |entry: Arc<Entry>| {
+        let entry = if sees_bodies { entry } else { entry.without_body() };
+        write(format, &entry)
+    };
     if wanted.past.0 {
         let is_read = |id: EventId| {
             last.is_some_and(|last: EventId| last.boot == id.boot && id.number <= last.number)
         };
         let entries =
             log.entries().into_iter().filter(|entry| is_wanted(entry) && !is_read(entry.record.id));
-        let past: Vec<u8> = entries.flat_map(|entry| write(format, &entry)).collect();
+        let past: Vec<u8> = entries.flat_map(show).collect();
         return Ok(([(header::CONTENT_TYPE, format.content_type())], past).into_response());
     }
     let mut reader = if wanted.all.0 && last.is_none() { log.read_all() } else { log.read(last) };
@@ -62,7 +70,7 @@ pub(super) async fn events(
         while let Some(read) = reader.next().await {
             match read {
                 Read::Event(entry) if !is_wanted(&entry) => continue,
-                Read::Event(entry) => out.send(write(format, &entry)).await,
+                Read::Event(entry) => out.send(show(entry)).await,
                 Read::Lost { count, before } => out.send(write(format, &lost(count, before))).await,
             };
         }

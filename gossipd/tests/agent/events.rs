@@ -1,10 +1,13 @@
 //! The stream of events, as browsers and scripts read it.
 
 use std::io::{BufRead as _, BufReader, Write as _};
+use std::net::TcpStream;
+use std::time::Duration;
 
+use gossip::Node;
 use serde_json::Value;
 
-use crate::agents::Agent;
+use crate::agents::{Agent, cluster_name};
 
 /// Opens a stream, and returns the lines of its body. Chunks end where lines do.
 fn stream(agent: &Agent, path: &str, headers: &str) -> impl Iterator<Item = String> + use<> {
@@ -64,4 +67,37 @@ fn streams_and_the_page_have_their_content_types() {
         let answer = agent.send(request.as_bytes());
         assert!(answer.contains(&format!("content-type: {expected}\r\n")), "{request}{answer}");
     }
+}
+
+#[tokio::test]
+async fn only_the_unix_socket_shows_the_body_of_a_broadcast() {
+    let agent = Agent::start("n1", None, &["--http", "127.0.0.1:0"]);
+    let sender = Node::builder(cluster_name(), "web").seed(agent.addr());
+    let sender = sender.start_on_thread().await.expect("starts");
+    sender.ready().await.expect("joins");
+    agent.until(&["pool"], "web");
+    sender.broadcast("logins", b"secret").await.expect("is sent");
+    agent.until(&["why", "web"], "secret");
+    assert!(stream(&agent, "/v1/events?all", "").any(|line| line.contains("secret")));
+
+    // The first line that has `mark`.
+    let over_tcp = |path: &str, accept: &str, mark: &str| {
+        let mut stream = TcpStream::connect(agent.http_addr()).expect("listens");
+        stream.set_read_timeout(Some(Duration::from_secs(30))).expect("a time");
+        write!(stream, "GET {path} HTTP/1.0\r\nHost: localhost\r\nAccept: {accept}\r\n\r\n")
+            .expect("the agent reads");
+        let mut lines = BufReader::new(stream).lines().map_while(Result::ok);
+        lines.find(|line| line.contains(mark)).unwrap_or_else(|| panic!("{path} lacks {mark}"))
+    };
+    let mut shown = vec![
+        over_tcp("/v1/members/web", "*/*", "logins"),
+        over_tcp("/v1/overview", "*/*", "data: "),
+    ];
+    for path in ["/v1/events?past", "/v1/events?all"] {
+        for accept in ["text/plain", "text/event-stream", "application/x-ndjson"] {
+            shown.push(over_tcp(path, accept, "logins"));
+        }
+    }
+    assert!(shown.iter().all(|line| !line.contains("secret")), "{shown:#?}");
+    sender.shutdown().await;
 }
