@@ -243,6 +243,20 @@ fn the_key_file_stays_out_of_commits_and_images() {
     }
 }
 
+#[test]
+fn the_key_files_of_the_guide_stay_out_of_commits_and_images() {
+    let guide = include_str!("../../../../docs/how-to/encrypt.md");
+    let created = guide.split("keys new > ").skip(1).filter_map(|rest| rest.split_once(')'));
+    let files = Vec::from_iter(created.map(|(file, _)| file));
+    assert!(!files.is_empty(), "the guide creates its keys in another way");
+    let git = include_str!("../../../../.gitignore");
+    let docker = include_str!("../../../../.dockerignore");
+    for file in files {
+        assert!(git.lines().any(|rule| rule == file), "git takes {file}");
+        assert!(docker.lines().any(|rule| rule == format!("**/{file}")), "Docker takes {file}");
+    }
+}
+
 /// `gossipd doctor` reports a disk with less than 16 MiB free, and a file system takes a part of
 /// its volume.
 #[test]
