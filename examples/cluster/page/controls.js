@@ -66,7 +66,9 @@ function fencing(names, overview) {
   const { controls: { processes, lease, writes }, view } = overview
   const last = view?.leases.find(({ name }) => name === lease)
   const grant = last && view.is_current && !last.ended ? last : null
-  const holder = grant ? [el('b', {}, grant.owner), ` holds the lease, with token ${grant.token}.`]
+  const doubt = grant?.trouble === 'undecided' ? 'is not known to be alive' : `is ${grant?.trouble}`
+  const holder = grant ? [el('b', {}, grant.owner), grant.trouble
+    ? ` was granted the lease, with token ${grant.token}, but ${doubt}.` : ` holds the lease, with token ${grant.token}.`]
     : last ? `The last known holder is ${last.owner}, with token ${last.token}. ${last.ended ? 'That process has ended, and the lease is not free yet' : 'Its lease may have expired'}.`
       : view?.is_current ? 'No node holds the lease.' : 'No holder is known.'
   const waiting = names.filter(name => processes[name] === 'running' && !isGranted(name, overview))

@@ -79,8 +79,8 @@ fn run(nodes: &mut Nodes, server: &Server, is_over: impl Fn() -> bool) -> anyhow
                     watched.set_levels(by, readings.levels);
                     None
                 }
-                Printed::Line(line) if let Some(tokens) = holders::parse_ended(&line) => {
-                    watched.set_ended_holders(by, tokens);
+                Printed::Line(line) if let Some(holders) = holders::parse(&line) => {
+                    watched.set_holders(by, holders);
                     None
                 }
                 Printed::Line(line) if let Some(request) = Request::parse(&line) => {

@@ -363,6 +363,37 @@ fn a_restarted_holder_is_shown_as_ended() {
 }
 
 #[test]
+fn a_killed_holder_does_not_hold_the_lease_again_when_the_majority_returns() {
+    let Some(browser) = Browser::start() else { return };
+    let _cluster = show(&browser, 3);
+    browser.wait_until(&format!(
+        "{HEADLINE}.startsWith('All 3 members are healthy') && document.querySelector('#holder b')"
+    ));
+    let holder = text(&browser, "#holder b");
+    let second = if holder == "n3" { "n2" } else { "n3" };
+    // In this order, the voters cannot free the lease.
+    for node in [second, &holder] {
+        click(&browser, &format!("kill {node}"));
+        let kill = format!("document.querySelector('[aria-label=\"kill {node}\"]')");
+        browser.wait_until(&format!("{kill}.ariaDisabled === 'true'"));
+    }
+    let said = "document.getElementById('holder').textContent";
+    browser.wait_until(&format!("{said}.includes('last known')"));
+    _ = browser.run(&format!(
+        "window.shown = new Set()
+         const cell = () => document.querySelector('#leases td')?.textContent
+         new MutationObserver(() => shown.add({said}).add(cell()))
+           .observe(document.body, {{ subtree: true, childList: true, characterData: true }})"
+    ));
+    click(&browser, &format!("restart {second}"));
+    browser.wait_until(&format!("{said}.includes(' holds ') && !{said}.startsWith('{holder}')"));
+    let shown = browser.run("return [...shown]").to_string();
+    for healthy in [format!("{holder} holds"), format!("\"{holder}\"")] {
+        assert!(!shown.contains(&healthy), "{shown}");
+    }
+}
+
+#[test]
 fn a_partition_is_shown_as_the_nodes_report_it() {
     let Some(browser) = Browser::start() else { return };
     let _cluster = show(&browser, 5);

@@ -1,12 +1,11 @@
 //! What the page shows: the cluster as one of the nodes sees it, and the faults that the user can
 //! inject.
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeMap;
 use std::time::Duration;
 
 use fleet::State;
 use gossip::error::StopReason;
-use gossip::lease::Epoch;
 use gossip::member::HeldOpinion;
 use gossip::report::{Opinion, QuorumStatus, Report, Suspicion};
 use gossip::{Incarnation, NodeId};
@@ -14,6 +13,7 @@ use gossip_page::{Collector, LeaseRow, Overview};
 use serde::Serialize;
 
 use super::chart::Chart;
+use super::holders::Holders;
 use super::order::{Order, place};
 use crate::broken::Broken;
 use crate::levels::{self, Levels};
@@ -158,8 +158,9 @@ impl Watched {
         self.nodes[by].levels = levels;
     }
 
-    pub(crate) fn set_ended_holders(&mut self, by: usize, tokens: BTreeSet<Epoch>) {
-        self.nodes[by].story.set_ended_holders(tokens);
+    pub(crate) fn set_holders(&mut self, by: usize, holders: Holders) {
+        self.nodes[by].story.set_ended_holders(holders.ended);
+        self.nodes[by].story.set_has_current_view(holders.has_current_view);
     }
 
     /// A process has ended.
@@ -204,7 +205,8 @@ impl Watched {
             nodes.command(index, "standing");
         }
         if nodes.state(self.seen_by) == State::Running {
-            for question in ["votes", "view", "holders", "counters", "clocks", "members"] {
+            // `holders` says whether the view is current, so the view must not be older.
+            for question in ["votes", "holders", "view", "counters", "clocks", "members"] {
                 nodes.command(self.seen_by, question);
             }
         }

@@ -312,6 +312,7 @@ impl Session {
                 self.printer.print(Report::view(&view));
             }
             Command::Holders => {
+                let was_current = self.node.has_current_view();
                 let mut holders = Vec::new();
                 if let Some(view) = self.node.view().await? {
                     for (lease, ..) in view.leases() {
@@ -319,7 +320,7 @@ impl Session {
                         holders.extend(holder.map(|holder| (lease.clone(), holder)));
                     }
                 }
-                self.printer.print_holders(holders);
+                self.printer.print_holders(holders, was_current && self.node.has_current_view());
             }
             Command::Votes => match self.node.voter_health().await? {
                 Some(votes) => self.printer.print(Report::votes(&votes)),

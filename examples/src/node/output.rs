@@ -27,7 +27,7 @@ enum Output {
     Write { at: Duration, write: leader::Write },
     Names { at: Duration, event: &'static str, members: Vec<String> },
     Levels { at: Duration, levels: BTreeMap<NodeId, f64>, timeouts: BTreeMap<NodeId, f64> },
-    Holders { at: Duration, holders: Vec<(LeaseName, Holder)> },
+    Holders { at: Duration, holders: Vec<(LeaseName, Holder)>, current: bool },
     Detector { at: Duration, target: NodeId, level: Option<f64>, reading: Option<DetectorReading> },
 }
 
@@ -72,8 +72,8 @@ impl Printer {
         self.send(|at| Output::Levels { at, levels, timeouts });
     }
 
-    pub(crate) fn print_holders(&mut self, holders: Vec<(LeaseName, Holder)>) {
-        self.send(|at| Output::Holders { at, holders });
+    pub(crate) fn print_holders(&mut self, holders: Vec<(LeaseName, Holder)>, current: bool) {
+        self.send(|at| Output::Holders { at, holders, current });
     }
 
     pub(crate) fn print_detector(
@@ -154,10 +154,11 @@ fn write_lines(mut lines: mpsc::Receiver<Output>, out: impl Write) -> io::Result
                         r#"{{"t":{t:.6},"event":"levels","levels":{levels},"timeouts":{timeouts}}}"#
                     )?;
                 }
-                Output::Holders { at, holders } => {
+                Output::Holders { at, holders, current } => {
                     let (t, holders) = (at.as_secs_f64(), holders.iter().map(holder_as_json));
                     let holders = serde_json::Value::from_iter(holders);
-                    write!(out, r#"{{"t":{t:.6},"event":"holders","holders":{holders}}}"#)?;
+                    write!(out, r#"{{"t":{t:.6},"event":"holders","holders":{holders},"#)?;
+                    write!(out, r#""current":{current}}}"#)?;
                 }
                 Output::Detector { at, target, level, reading } => {
                     let (t, node) = (at.as_secs_f64(), json!(target));

@@ -53,6 +53,7 @@ pub struct Collector {
     pub(crate) suspicions: Vec<Suspicion>,
     pub(crate) levels: BTreeMap<NodeId, f64>,
     pub(crate) view: Option<View>,
+    pub(crate) has_current_view: bool,
     /// The tokens of the grants whose holders have ended.
     pub(crate) ended_holders: BTreeSet<Epoch>,
     pub(crate) votes: Option<VoterHealth>,
@@ -96,6 +97,7 @@ impl Collector {
             suspicions: Vec::new(),
             levels: BTreeMap::new(),
             view: None,
+            has_current_view: false,
             ended_holders: BTreeSet::new(),
             votes: None,
             founders_missing: Vec::new(),
@@ -177,6 +179,11 @@ impl Collector {
         self.ended_holders = tokens;
     }
 
+    /// Records the answer of [`Node::has_current_view`]. [`poll`](Self::poll) includes this.
+    pub fn set_has_current_view(&mut self, has_current_view: bool) {
+        self.has_current_view = has_current_view;
+    }
+
     pub(crate) fn voters(&self) -> &[NodeId] {
         self.view.as_ref().map_or(&[], |view| &view.voters)
     }
@@ -241,7 +248,10 @@ impl Collector {
         };
         let clock = node.clock();
         let clocks = clock.members().await?;
+        // The node may catch up, or lose the voters, while the request is under way.
+        let was_current = node.has_current_view();
         let view = node.view().await?;
+        self.has_current_view = was_current && node.has_current_view();
         let reports = [
             // The view comes first, because it says whose lanes outlast the window.
             view.as_deref().map(Report::view),

@@ -13,6 +13,8 @@
 //! Names and metadata come from other nodes and are untrusted. The crate passes them on unchanged,
 //! and the page renders them as text, with invisible characters escaped.
 
+#[cfg(test)]
+mod cluster_tests;
 mod collector;
 mod describe;
 mod event_log;

@@ -141,7 +141,8 @@ pub struct Views {
     pub advice: String,
     /// The leases, sorted by name.
     pub leases: Vec<LeaseRow>,
-    /// Whether the reporting node runs and is in quorum. Otherwise the leases may have passed on.
+    /// Whether the reporting node runs and [has a current view](gossip::Node::has_current_view).
+    /// Otherwise the leases may have passed on.
     pub is_current: bool,
 }
 
@@ -154,6 +155,8 @@ pub struct LeaseRow {
     pub grant: Grant,
     /// The holder's [`has_ended`](gossip::lease::Holder::has_ended).
     pub ended: bool,
+    /// The state of the incarnation that holds the lease. `None` if it is healthy.
+    pub trouble: Option<State>,
 }
 
 /// An entry of the event log.

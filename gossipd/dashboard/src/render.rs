@@ -3,9 +3,7 @@
 use std::collections::BTreeMap;
 use std::time::Duration;
 
-use gossip::report::{
-    Grant, Member, Opinion, QuorumStatus, Status, Suspicion, Verdict, VoterCondition,
-};
+use gossip::report::{Grant, Member, Opinion, Status, Suspicion, Verdict, VoterCondition};
 use gossip::{Incarnation, NodeId};
 
 use crate::collector::Collector;
@@ -41,7 +39,7 @@ impl Collector {
                 voters: self.votes.as_ref().map_or_else(Vec::new, |votes| votes.voters.clone()),
                 advice: self.votes.as_ref().map_or_else(String::new, |votes| votes.message.clone()),
                 leases: view.leases.iter().map(|grant| self.lease_row(grant)).collect(),
-                is_current: !self.stopped && self.standing == Some(QuorumStatus::InQuorum),
+                is_current: !self.stopped && self.has_current_view,
             }),
             news: self.news.read(now),
             own: Own {
@@ -55,7 +53,23 @@ impl Collector {
     }
 
     fn lease_row(&self, grant: &Grant) -> LeaseRow {
-        LeaseRow { grant: grant.clone(), ended: self.ended_holders.contains(&grant.token) }
+        let holder = (&grant.owner, grant.incarnation);
+        let mut suspended = self.view.iter().flat_map(|view| &view.suspended);
+        let state = match self.members.iter().find(|member| member.node == grant.owner) {
+            _ if suspended.any(|it| (&it.node, it.incarnation) == holder) => State::Suspended,
+            Some(member) if member.incarnation == grant.incarnation => {
+                State::of(member, &self.own, self.hears_majority())
+            }
+            // Only healthy members are left out of the list.
+            None if self.others > 0 => State::Alive,
+            _ => State::Undecided,
+        };
+        let is_healthy = matches!(state, State::Alive | State::Heard | State::Pausing);
+        LeaseRow {
+            grant: grant.clone(),
+            ended: self.ended_holders.contains(&grant.token),
+            trouble: (!is_healthy).then_some(state),
+        }
     }
 
     /// The rows of all members and of recently ended nodes, the latter with the time of their end.

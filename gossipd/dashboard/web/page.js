@@ -183,8 +183,8 @@ function news({ news }) {
 
 function leasesAndVoters({ view, node }) {
   const table = rows => el('table', {}, el('tbody', {}, rows))
-  fill('leases', view?.leases.length ? table(view.leases.map(({ name, owner, token, ended }) => el('tr', {}, el('th', { scope: 'row' }, name),
-    el('td', {}, !view.is_current && 'last known: ', owner, ended ? ' (ended)' : owner === node && ' (here)'), el('td', { class: 'number' }, `token ${token}`))))
+  fill('leases', view?.leases.length ? table(view.leases.map(({ name, owner, token, ended, trouble }) => el('tr', {}, el('th', { scope: 'row' }, name),
+    el('td', {}, !view.is_current && 'last known: ', owner, ended ? ' (ended)' : trouble ? ` (${trouble})` : owner === node && ' (here)'), el('td', { class: 'number' }, `token ${token}`))))
     : el('p', { class: 'note' }, view && !view.is_current ? 'No lease is known.' : 'No lease is held.'))
   const unhealthy = view?.voters.some(({ condition }) => condition !== 'well')
   fill('voters', view ? [

@@ -1,0 +1,75 @@
+//! Checks the overviews of running nodes, on the test network.
+
+use std::time::Duration;
+
+use gossip::testing::{Network, Outcome};
+use gossip::{Events, Node};
+use tokio::time::{Instant, sleep, timeout_at};
+
+use crate::{Collector, Overview, State};
+
+const SECOND: Duration = Duration::from_secs(1);
+const VOTERS: [&str; 3] = ["n1", "n2", "n3"];
+
+/// A node with its collector, as in an agent.
+struct Viewer {
+    node: Node,
+    events: Events,
+    collector: Collector,
+    started: Instant,
+}
+
+impl Viewer {
+    async fn restart(network: &Network, name: &str) -> Self {
+        let node = restart(network, name).await;
+        let collector = Collector::new("test", node.id().clone());
+        Self { events: node.events(), node, collector, started: Instant::now() }
+    }
+
+    /// Follows the events for a while, and returns the overview.
+    async fn after(&mut self, time: Duration) -> Overview {
+        let until = Instant::now() + time;
+        while let Ok(Some(event)) = timeout_at(until, self.events.next()).await {
+            if let Some(report) = self.node.report(&event).await.unwrap() {
+                self.collector.hear(self.started.elapsed(), &report);
+            }
+        }
+        self.collector.poll(self.started.elapsed(), &self.node).await.unwrap();
+        self.collector.picture(self.started.elapsed())
+    }
+}
+
+async fn start(network: &Network, size: usize) -> Vec<Node> {
+    network.start_cluster_with(size, |_, builder| builder.voters(VOTERS)).await.unwrap()
+}
+
+async fn restart(network: &Network, name: &str) -> Node {
+    let host = network.host(name);
+    host.restart();
+    host.builder().voters(VOTERS).data_dir("data").start().await.unwrap()
+}
+
+#[tokio::test(start_paused = true)]
+async fn a_killed_holder_is_never_shown_as_healthy_while_the_voters_recover() -> Outcome {
+    let network = Network::new(1);
+    let nodes = start(&network, 3).await;
+    let _lease = nodes[0].acquire("leader").await?;
+    let mut witness = Viewer::restart(&network, "n3").await;
+    let view = witness.after(10 * SECOND).await.view.unwrap();
+    assert!(view.is_current && view.leases[0].trouble.is_none(), "{view:?}");
+
+    network.host("n1").crash();
+    network.host("n2").crash();
+    assert!(!witness.after(8 * SECOND).await.view.unwrap().is_current);
+    let mut viewers = [witness, Viewer::restart(&network, "n2").await];
+    let mut shown = Vec::new();
+    for _ in 0..100 {
+        for viewer in &mut viewers {
+            let view = viewer.after(SECOND / 20).await.view.unwrap();
+            assert_eq!(view.is_current, viewer.node.has_current_view());
+            shown.extend(view.leases.iter().filter(|_| view.is_current).map(|it| it.trouble));
+        }
+    }
+    assert!(!shown.contains(&None) && shown.contains(&Some(State::Suspended)), "{shown:?}");
+    Ok(())
+}
