@@ -6,7 +6,7 @@ use gossip::testing::{Network, Outcome};
 use gossip::{Events, Node};
 use tokio::time::{Instant, sleep, timeout_at};
 
-use crate::{Collector, Overview, State};
+use crate::{Collector, MemberRow, Overview, State};
 
 const SECOND: Duration = Duration::from_secs(1);
 const VOTERS: [&str; 3] = ["n1", "n2", "n3"];
@@ -71,5 +71,23 @@ async fn a_killed_holder_is_never_shown_as_healthy_while_the_voters_recover() ->
         }
     }
     assert!(!shown.contains(&None) && shown.contains(&Some(State::Suspended)), "{shown:?}");
+    Ok(())
+}
+
+fn row<'a>(overview: &'a Overview, name: &str) -> &'a MemberRow {
+    overview.members.iter().find(|row| row.node.as_str() == name).unwrap()
+}
+
+#[tokio::test(start_paused = true)]
+async fn a_death_that_the_node_has_not_seen_has_no_time() -> Outcome {
+    let network = Network::new(1);
+    let nodes = start(&network, 5).await;
+    nodes[3].leave().await?;
+    network.host("n5").crash();
+    sleep(75 * SECOND).await;
+    let overview = Viewer::restart(&network, "n4").await.after(4 * SECOND).await;
+    let (row, headline) = (row(&overview, "n5"), &overview.summary.sentences[0]);
+    assert_eq!((row.state, row.ended, row.spans.len()), (State::Dead, None, 0));
+    assert_eq!((&*headline.text.to_string(), headline.at), ("n5 died", None));
     Ok(())
 }

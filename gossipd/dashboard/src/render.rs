@@ -23,7 +23,7 @@ impl Collector {
         // Leave out the names that are neither members nor recently ended.
         let known = members.iter().filter(|(row, end)| end.is_some() || self.is_member(&row.node));
         let named: Vec<_> =
-            known.map(|(row, end)| (&row.node, row.state, row.accusers, *end)).collect();
+            known.map(|(row, _)| (&row.node, row.state, row.accusers, row.ended)).collect();
         let summary = Summary::of(self, &named, self.others);
         Overview {
             cluster: self.cluster.clone(),
@@ -72,7 +72,8 @@ impl Collector {
         }
     }
 
-    /// The rows of all members and of recently ended nodes, the latter with the time of their end.
+    /// The rows of all members and of recently ended nodes, the latter with the time at which this
+    /// node learnt of their end.
     fn rows(&self, now: Duration) -> Vec<(MemberRow, Option<Duration>)> {
         let lane = |node: &NodeId| self.timeline.get(node);
         let present = self.members.iter().map(|member| {
@@ -134,7 +135,8 @@ impl Collector {
         self.votes.as_ref().is_some_and(|votes| votes.may_fail.is_some())
     }
 
-    /// The row of a name that is not in the member list, with the time of its end if that is known.
+    /// The row of a name that is not in the member list, with the time at which this node learnt
+    /// of its end.
     fn absent_row(&self, node: &NodeId) -> (MemberRow, Option<Duration>) {
         let mut row = MemberRow {
             node: node.clone(),
@@ -163,7 +165,12 @@ impl Collector {
             if let Some((at, verdict)) = lane.end() {
                 row.state = if verdict == Verdict::Left { State::Left } else { State::Dead };
                 row.reason = lane.reason.filter(|_| verdict == Verdict::Dead);
-                row.ended = Some(seconds(at));
+                if lane.addr.is_some() {
+                    row.ended = Some(seconds(at));
+                } else {
+                    // These are only the times at which this node caught up with the voters.
+                    row.spans.clear();
+                }
                 return (row, Some(at));
             }
         }

@@ -1,14 +1,11 @@
 //! Writes the headline, which describes the state of the cluster in a few sentences.
 
-use std::time::Duration;
-
 use gossip::NodeId;
 use gossip::report::{QuorumStatus, Storage, VoterCondition};
 
 use crate::collector::Collector;
 use crate::overview::{Sentence, Severity, State, Summary};
 use crate::phrase::Phrase;
-use crate::timeline::seconds;
 
 #[derive(Debug, Default)]
 struct Writer(Vec<(Severity, Sentence)>);
@@ -35,10 +32,10 @@ impl Writer {
 
 impl Summary {
     /// Summarises the members, each given with its state, the number of observers that suspect it,
-    /// and the time of its end.
+    /// and the time of its end, if this node has seen that.
     pub(crate) fn of(
         collector: &Collector,
-        members: &[(&NodeId, State, usize, Option<Duration>)],
+        members: &[(&NodeId, State, usize, Option<f64>)],
         others: usize,
     ) -> Self {
         if collector.stopped {
@@ -77,8 +74,9 @@ impl Summary {
         {
             writer.about(mood, &in_state(state), verb, verb);
             let ends = members.iter().filter(|(_, of, ..)| *of == state).filter_map(|(.., at)| *at);
-            if let (Some(last), Some((_, sentence))) = (ends.max(), writer.0.last_mut()) {
-                sentence.at = Some(seconds(last));
+            if let (Some(last), Some((_, sentence))) = (ends.reduce(f64::max), writer.0.last_mut())
+            {
+                sentence.at = Some(last);
             }
         }
         writer.about(
