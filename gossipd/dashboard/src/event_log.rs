@@ -1,11 +1,11 @@
 //! The event log, as sentences. Simultaneous opinions of several observers about one member are
 //! merged into one entry, and a repeated event replaces its earlier entry.
 
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 use std::time::Duration;
 
-use gossip::NodeId;
 use gossip::report::{Opinion, Report, SuspicionReason, Verdict, View};
+use gossip::{Incarnation, NodeId};
 
 use crate::describe::describe;
 use crate::overview::News;
@@ -57,8 +57,9 @@ pub(crate) struct EventLog {
     entries: Vec<Entry>,
     /// The current suspicions, as (observer, target).
     suspicions: BTreeSet<(NodeId, NodeId)>,
-    /// The members whose latest verdict in this log is a suspension.
-    suspended: BTreeSet<NodeId>,
+    /// The members whose latest verdict in this log is a suspension, and the incarnation that it
+    /// concerns.
+    suspended: BTreeMap<NodeId, Incarnation>,
 }
 
 impl EventLog {
@@ -120,16 +121,18 @@ impl EventLog {
 
     /// Records the end of a suspension. Any other verdict that a member is alive is not news.
     fn follow_suspensions(&mut self, at: Duration, report: &Report) {
-        let Report::Verdict { node, verdict, .. } = report else { return };
+        let Report::Verdict { node, incarnation, verdict, .. } = report else { return };
         match verdict {
             Verdict::Suspended if self.suspended.len() < SUSPICIONS_MAX => {
-                self.suspended.insert(node.clone());
+                self.suspended.insert(node.clone(), *incarnation);
             }
-            Verdict::Alive if self.suspended.remove(node) => {
+            Verdict::Alive if self.suspended.get(node) == Some(incarnation) => {
+                self.suspended.remove(node);
                 let phrase = Phrase::default().name(node).say(" is no longer suspended");
                 self.add_change(at, Some(phrase));
             }
-            Verdict::Dead | Verdict::Left => _ = self.suspended.remove(node),
+            // If a later incarnation is alive, the suspended one has not recovered.
+            Verdict::Alive | Verdict::Dead | Verdict::Left => _ = self.suspended.remove(node),
             _ => {}
         }
     }
@@ -302,6 +305,20 @@ mod tests {
         let suspended = "n2, incarnation 1, is suspended: decided in view 2";
         let dead = "n2, incarnation 1, is dead: decided in view 2";
         assert_eq!(texts, [suspended, "n2 is no longer suspended", suspended, dead]);
+    }
+
+    #[test]
+    fn a_later_incarnation_does_not_end_a_suspension() {
+        let (mut log, own) = (EventLog::default(), NodeId::new("n1").unwrap());
+        for (incarnation, verdict) in [(1, "suspended"), (2, "alive"), (1, "dead")] {
+            let line = serde_json::json!({"event": "verdict", "node": "n2",
+                "incarnation": incarnation, "verdict": verdict, "epoch": 2});
+            log.record(Duration::ZERO, &own, &serde_json::from_value(line).unwrap());
+        }
+        let texts: Vec<_> =
+            log.read(Duration::ZERO).iter().rev().map(|news| news.text.to_string()).collect();
+        let suspended = "n2, incarnation 1, is suspended: decided in view 2";
+        assert_eq!(texts, [suspended, "n2, incarnation 1, is dead: decided in view 2"]);
     }
 
     #[test]
