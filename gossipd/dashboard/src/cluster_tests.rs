@@ -91,3 +91,23 @@ async fn a_death_that_the_node_has_not_seen_has_no_time() -> Outcome {
     assert_eq!((&*headline.text.to_string(), headline.at), ("n5 died", None));
     Ok(())
 }
+
+#[tokio::test(start_paused = true)]
+async fn a_voter_that_has_left_is_not_dead_by_the_verdict_on_an_earlier_incarnation() -> Outcome {
+    let network = Network::new(1);
+    let _nodes = start(&network, 3).await;
+    let mut witness = Viewer::restart(&network, "n1").await;
+    witness.after(10 * SECOND).await;
+    network.host("n2").crash();
+    let overview = witness.after(10 * SECOND).await;
+    assert!(row(&overview, "n2").state == State::Dead && row(&overview, "n2").ended.is_some());
+
+    let second = restart(&network, "n2").await;
+    sleep(5 * SECOND).await;
+    second.leave().await?;
+    let overview = Viewer::restart(&network, "n1").await.after(5 * SECOND).await;
+    assert!(overview.view.as_ref().is_some_and(|view| view.is_current));
+    assert_eq!(row(&overview, "n2").state, State::Undecided);
+    assert!(overview.summary.sentences.iter().all(|it| !it.text.to_string().contains("died")));
+    Ok(())
+}

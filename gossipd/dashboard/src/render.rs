@@ -154,8 +154,10 @@ impl Collector {
         };
         let lane = self.timeline.get(node);
         // A view keeps the end of an incarnation while a later one runs. A node that has started
-        // without contact to the others cannot tell whether there is a later one.
-        if !self.hears_majority() && lane.is_none_or(|lane| lane.addr.is_none()) {
+        // without contact to the others cannot tell whether there is a later one. Nor can any node
+        // tell whether a later incarnation of a voter has left, because no view records that.
+        let may_be_outdated = !self.hears_majority() || self.voters().contains(node);
+        if may_be_outdated && lane.is_none_or(|lane| lane.addr.is_none()) {
             return (row, None);
         }
         row.suspicion_level = self.levels.get(node).copied();

@@ -283,10 +283,10 @@ fn a_node_that_restarts_while_it_is_cut_off_has_no_verdict_on_the_others() {
         let overview = restarted(None, events);
         assert_eq!(states_of_others(&overview), [State::Undecided; 4]);
         assert!(!headline(&overview).contains("died") && overview.members[1].spans.is_empty());
-        // In contact with the voters, it would know of a later incarnation.
+        // In contact with the voters, it would know of a later incarnation, except of a voter.
         assert_eq!(
             states_of_others(&restarted(Some(0), events)),
-            [State::Dead, State::Undecided, State::Left, State::Undecided]
+            [State::Undecided, State::Undecided, State::Left, State::Undecided]
         );
     }
 }

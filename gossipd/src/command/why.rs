@@ -3,7 +3,7 @@
 use std::fmt::Write as _;
 
 use gossip::Metadata;
-use gossip::report::{Health, LevelSource, Opinion, Verdict};
+use gossip::report::{Health, LevelSource, Opinion, Report, Verdict};
 
 use super::Shell;
 use crate::answer::{About, DescribedEvent, ObserverOpinion};
@@ -78,6 +78,22 @@ fn describe(about: &About) -> String {
 }
 
 fn verdict(about: &About) -> String {
+    // Any other event shows that this agent has seen the node run.
+    let is_unseen =
+        about.events.iter().all(|it| matches!(it.record.line.report, Report::Verdict { .. }));
+    if about.verdict == Verdict::Dead
+        && about.vote.is_some()
+        && about.addr.is_none()
+        && is_unseen
+        && let Some((incarnation, epoch)) = about.incarnation.zip(about.epoch)
+    {
+        return format!(
+            "{} is not a member, and this agent has no record of how its last run ended.\nThe \
+             voters declared incarnation {incarnation} dead in view {epoch}. A later one may have \
+             left gracefully, which is not recorded for a voter.",
+            plain(about.node.as_str())
+        );
+    }
     let mut text = format!("{} is {}", plain(about.node.as_str()), about.verdict);
     let mut add = |part: String| text.push_str(&part);
     if let Some(epoch) = about.epoch {

@@ -73,3 +73,18 @@ async fn the_cluster_version_is_raised_on_request() {
     assert_eq!(agent.json(&["level", "raise"]), json!({"changed": true}));
     agent.until(&["level"], &format!("cluster version {}, the highest", before["next"]));
 }
+
+#[tokio::test]
+async fn a_voter_that_has_left_is_not_called_dead_for_an_earlier_incarnation() {
+    let [mut n1, mut n2, n3] = Agent::three();
+    n2.kill();
+    n1.until(&["why", "n2"], "n2 is dead");
+    n2.restart_unchanged();
+    n1.until(&["why", "n2"], "n2 is alive");
+    n2.ask(&["leave"]);
+    n2.process.end().await;
+    n3.until(&["why", "n2"], "It is not a member");
+    n1.restart("n1", &["--voters", "n1,n2,n3", "--seeds", &n3.addr()]);
+    let said = n1.ask(&["why", "n2"]);
+    assert!(said.starts_with("n2 is not a member") && said.contains("may have left"), "{said}");
+}
