@@ -83,3 +83,19 @@ fn the_page_of_a_lone_agent_with_metadata_is_legible_at_both_widths() {
     let matrix = browser.run("return document.querySelector('#matrix div').innerText");
     assert_eq!(matrix, "No member is suspected.");
 }
+
+#[test]
+fn the_state_covers_no_long_name_on_a_phone() {
+    let Some(browser) = Browser::start() else { return };
+    let name = "orders-worker-7d9f8c6b5d-x2k4q.eu-west-1.internal";
+    let agent = Agent::start(name, None, &["--http", "127.0.0.1:0"]);
+    browser.resize(360, 720);
+    browser.open(&format!("http://{}/", agent.http_addr()));
+    browser.wait_until("document.querySelector('#members .tag')");
+    let gap = browser.run(
+        "const [name, tag] = ['tbody th', '.tag'].map(it => document.querySelector(`#members ${it}`))
+         tag.textContent = '! suspected by 2'
+         return tag.getBoundingClientRect().left - name.getBoundingClientRect().right",
+    );
+    assert!(gap.as_f64().unwrap() >= 0.0, "{gap}");
+}
