@@ -433,7 +433,7 @@ fn a_partition_is_shown_as_the_nodes_report_it() {
 #[test]
 fn no_button_moves_and_no_holder_remains_while_all_nodes_are_killed() {
     let Some(browser) = Browser::start() else { return };
-    for width in [1280, 400] {
+    for width in [1280, 390] {
         browser.resize(width, 720);
         let _cluster = show(&browser, 5);
         browser.wait_until(&format!(
@@ -447,11 +447,15 @@ fn no_button_moves_and_no_holder_remains_while_all_nodes_are_killed() {
              const layout = () => places('button')
                .map(({ x, y }) => [Math.round(x), Math.round(y)]).join(' ')
              window.layouts = new Set([layout()])
-             new MutationObserver(() => layouts.add(layout()))
-               .observe(document.body, { subtree: true, childList: true, characterData: true })
+             window.cutOff = new Set()
+             const headline = document.getElementById('headline')
+             new MutationObserver(() => {
+               layouts.add(layout())
+               if (headline.scrollHeight > headline.clientHeight) cutOff.add(headline.textContent)
+             }).observe(document.body, { subtree: true, childList: true, characterData: true })
              return places('#members button').at(-1).bottom",
         );
-        assert!(width == 400 || lowest.as_f64().unwrap() < 720.0, "{lowest}");
+        assert!(width == 390 || lowest.as_f64().unwrap() < 720.0, "{lowest}");
         for (node, then) in [("n5", "n5 died"), ("n4", "n4 and n5 died"), ("n3", "bring back")] {
             click(&browser, &format!("kill {node}"));
             browser.wait_until(&format!("{HEADLINE}.includes('{then}')"));
@@ -463,5 +467,8 @@ fn no_button_moves_and_no_holder_remains_while_all_nodes_are_killed() {
         assert_eq!(text(&browser, "#holder"), "No holder is known.");
         let layouts = browser.run("return [...layouts]");
         assert_eq!(layouts.as_array().unwrap().len(), 1, "at {width} px: {layouts:#}");
+        if width == 390 {
+            assert_eq!(browser.run("return [...cutOff]"), json!([]));
+        }
     }
 }
