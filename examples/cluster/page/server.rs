@@ -144,7 +144,7 @@ impl Shared {
         }
     }
 
-    fn answer(&self, stream: &TcpStream, request: &Request) -> Result<(), Refused> {
+    fn answer(&self, mut stream: &TcpStream, request: &Request) -> Result<(), Refused> {
         let Some(path) =
             request.path.strip_prefix('/').and_then(|path| path.strip_prefix(&*self.word))
         else {
@@ -153,6 +153,15 @@ impl Shared {
                 "open the address that the program has printed",
             ));
         };
+        if path.is_empty() {
+            // The page refers to its files by relative paths, which need the slash.
+            let (word, headers) = (&self.word, headers());
+            let head = format!(
+                "HTTP/1.1 308 Permanent Redirect\r\nLocation: /{word}/\r\nContent-Length: \
+                 0\r\n{headers}\r\n"
+            );
+            return Ok(stream.write_all(head.as_bytes())?);
+        }
         match (&*request.method, path.strip_prefix('/').unwrap_or("?")) {
             ("POST", "order") => {
                 let order = Order::read(&request.body)
@@ -226,6 +235,15 @@ mod tests {
         let mut answer = String::new();
         stream.read_to_string(&mut answer).unwrap();
         answer
+    }
+
+    #[test]
+    fn the_address_without_its_last_slash_leads_to_the_page() {
+        let server = Server::open(0).unwrap();
+        let Shared { addr, word, .. } = &*server.shared;
+        let answer = ask(&server, &format!("GET /{word} HTTP/1.1\r\nHost: {addr}\r\n\r\n"));
+        assert!(answer.starts_with("HTTP/1.1 308"), "{answer}");
+        assert!(answer.contains(&format!("\r\nLocation: /{word}/\r\n")), "{answer}");
     }
 
     #[test]
