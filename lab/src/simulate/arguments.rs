@@ -95,6 +95,9 @@ pub(super) enum Command {
     Zone(Zone),
     /// How soon a cluster behind a full link, a packet rate or a shared CPU recovers from a fault
     Overload(Overload),
+    /// Whether the voters evict healthy nodes after a third of the nodes has failed, if each host
+    /// has a limited packet rate
+    RateLimit(RateLimit),
     /// Detection, drains, mistakes and traffic on twenty ordinary networks; then `lossy-pools`
     /// and `overload`
     Networks(Networks),
@@ -195,6 +198,28 @@ pub(super) struct Overload {
     #[arg(long)]
     pub(super) shallow: bool,
     /// Runs of each case
+    #[arg(long, default_value_t = 1, value_parser = value_parser!(u64).range(1..=10_000))]
+    pub(super) seeds: u64,
+}
+
+#[derive(Debug, Args)]
+pub(super) struct RateLimit {
+    /// Nodes in the cluster, three of which are voters
+    #[arg(long, default_value_t = 200, value_parser = value_parser!(u32).range(5..=2_000))]
+    pub(super) nodes: u32,
+    /// Packet rates, in percent of what the busiest idle node sends, separated by commas
+    #[arg(long, default_value = "300,600,1000", value_delimiter = ',', value_parser = value_parser!(u32).range(100..=100_000))]
+    pub(super) capacities: Vec<u32>,
+    /// Use the economy profile
+    #[arg(long)]
+    pub(super) economy: bool,
+    /// Instead of crashing the nodes, cut them off for 400 intervals
+    #[arg(long)]
+    pub(super) partition: bool,
+    /// The first seed
+    #[arg(long, default_value_t = 1, value_parser = value_parser!(u64).range(..1 << 62))]
+    pub(super) first: u64,
+    /// Runs at each rate
     #[arg(long, default_value_t = 1, value_parser = value_parser!(u64).range(1..=10_000))]
     pub(super) seeds: u64,
 }

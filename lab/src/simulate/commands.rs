@@ -58,6 +58,7 @@ fn run_command(command: &Command) -> Result<()> {
         Command::Scale(options) => super::scale::run(options),
         Command::Zone(options) => zone(options),
         Command::Overload(options) => super::load::overload(options),
+        Command::RateLimit(options) => super::load::rate_limit(options),
         Command::LossyPools { loss, seeds } => super::load::lossy_pools(loss, *seeds),
         Command::Networks(options) => super::load::networks(options),
         Command::Regions => lost_regions(),

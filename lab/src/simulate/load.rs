@@ -9,7 +9,7 @@ use gossip_sim::scenarios::ordinary::{Case, Figures};
 use gossip_sim::scenarios::overload::{Bottleneck, IdleCluster, Recovery, Shape, Trigger};
 use rayon::prelude::*;
 
-use super::arguments::{Networks, Overload};
+use super::arguments::{Networks, Overload, RateLimit};
 use super::print;
 
 const VOTERS: [usize; 2] = [0, 3];
@@ -101,4 +101,34 @@ fn recoveries(shape: Shape, options: &Overload) -> Vec<Recovery> {
         runs.extend(triggers.iter().map(|&it| cluster.recovery(bottleneck, capacity, it)));
     }
     runs
+}
+
+/// Prints each run in which something went wrong, and a summary for each rate.
+pub(super) fn rate_limit(options: &RateLimit) -> Result<()> {
+    let RateLimit { nodes, economy, first, seeds, .. } = *options;
+    let trigger = if options.partition { Trigger::LongPartition } else { Trigger::Crash };
+    let mut runs_by_rate = Vec::from_iter(options.capacities.iter().map(|&it| (it, Vec::new())));
+    let mut failures = 0;
+    for seed in first..first + seeds {
+        let cluster = IdleCluster::new(Shape { nodes: nodes as usize, voters: 3, economy, seed });
+        for (percent, runs) in &mut runs_by_rate {
+            let run = cluster.recovery(Bottleneck::Packets, f64::from(*percent) / 100.0, trigger);
+            if run.check().is_err() || run.wrongly_dead > 0 {
+                print(format_args!("  at {percent} %: {run}"))?;
+                failures += 1;
+            }
+            runs.push(run);
+        }
+    }
+    for (percent, runs) in runs_by_rate {
+        print(format_args!(
+            "{nodes} nodes at {percent} %: {} of {seeds} runs recover in time, {} lose the lease, \
+             {} have wrong verdicts",
+            runs.iter().filter(|run| run.is_in_time()).count(),
+            runs.iter().filter(|run| run.has_lost_lease).count(),
+            runs.iter().filter(|run| run.wrongly_dead > 0).count(),
+        ))?;
+    }
+    ensure!(failures == 0, "{failures} runs went wrong; see above");
+    Ok(())
 }
