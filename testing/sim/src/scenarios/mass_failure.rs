@@ -116,7 +116,9 @@ impl MassFailure {
         let killed = random_hosts(nodes, crashed, rng);
         let world = acquainted_by(config, nodes, 1, &mut |_, _| ());
         let took = evicted_within(longest(crashed), world, &killed)?;
-        Ok(Self { nodes, crashed, took, limit: (15 + crashed as u64 / 100) * SECOND })
+        // Beyond 128 members, the limit on the sweep's probes delays the verdicts (M1).
+        let seconds = if nodes > 128 { 23 } else { 15 };
+        Ok(Self { nodes, crashed, took, limit: (seconds + crashed as u64 / 100) * SECOND })
     }
 
     pub fn check(&self) -> Result<(), String> {

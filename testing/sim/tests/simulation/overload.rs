@@ -180,6 +180,17 @@ fn the_replies_of_voters_behind_rate_limiters_do_not_crowd_out_their_vouchers() 
     }
 }
 
+/// If the sweep probed all members at once, the limiters would drop most of its probes, and both
+/// runs would evict healthy members (M1). `simulate rate-limit` tries more seeds.
+#[test]
+fn voters_behind_rate_limiters_evict_no_healthy_member_of_a_large_cluster() {
+    for (economy, capacity) in [(true, 3.0), (false, 6.0)] {
+        let cluster = IdleCluster::new(Shape { nodes: 200, voters: 3, economy, seed: 1 });
+        let recovery = cluster.recovery(Bottleneck::Packets, capacity, Trigger::Crash);
+        assert_eq!((recovery.check(), recovery.wrongly_dead), (Ok(()), 0), "{recovery}");
+    }
+}
+
 #[test]
 #[ignore = "slow: .ci/slow runs it"]
 fn other_clusters_recover_with_three_times_their_idle_need() {

@@ -35,7 +35,14 @@ const PASS_INTERVALS: u32 = 10;
 /// Probes leave in several small steps per interval, so that the replies to one step fit in the
 /// socket's buffer.
 const STEPS_PER_INTERVAL: u32 = 8;
-const PROBES_PER_STEP: usize = 128;
+const PROBES_PER_STEP_MAX: usize = 128;
+/// In a larger cluster, a rate limiter would drop most of a burst of probes. A healthy member and
+/// its observers then all look silent, often before the voter notices an overload.
+const UNPACED_MEMBERS_MAX: usize = 128;
+/// So a step there has one probe for so many members, so that a pass takes no longer as the
+/// cluster grows. The minimum, 32 probes in an interval, is what link tests may send too.
+const MEMBERS_PER_PROBE: usize = 50;
+const PROBES_PER_STEP_MIN: usize = 4;
 /// The time between two probes of a member that gives no sign of life. A short burst of loss then
 /// takes only one of them, and three still fit in a default lease length.
 const GAP_INTERVALS: u32 = 2;
@@ -203,9 +210,9 @@ impl Sweep {
     /// first probes leave over.
     fn send_probes(&mut self, cx: &mut Context, members: &Members, detection: &Detection) {
         let (permit, room) = Permit::for_many(cx, Purpose::Sweep);
-        let half = PROBES_PER_STEP.min(room) / 2;
-        let room = 2 * half;
-        let mut sent = self.probe_again(cx, permit, members, half);
+        // A tight budget is spent in pairs, because a single probe has no half for repetitions.
+        let room = probes_per_step(members.len()).min(room / 2 * 2);
+        let mut sent = self.probe_again(cx, permit, members, room / 2);
 
         let now = cx.now.boot;
         if now < self.all_until && self.pass.is_none() && now >= self.next_pass {
@@ -301,6 +308,14 @@ impl Sweep {
         }
         sent
     }
+}
+
+fn probes_per_step(members: usize) -> usize {
+    if members <= UNPACED_MEMBERS_MAX {
+        return PROBES_PER_STEP_MAX;
+    }
+    let rounded = (members + MEMBERS_PER_PROBE / 2) / MEMBERS_PER_PROBE;
+    rounded.clamp(PROBES_PER_STEP_MIN, PROBES_PER_STEP_MAX)
 }
 
 /// Judging. Each method returns whether it has news for the quorum.
