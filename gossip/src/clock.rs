@@ -42,7 +42,7 @@
 //! By default, a node keeps its leases even if its own wall clock is known to be wrong. You can
 //! change that with [`OnWrongClock`].
 
-pub use crate::core::clocks::{Bounds, ClockOffset, MemberClock, Order};
+pub use crate::core::exports::{Bounds, ClockOffset, MemberClock, Order};
 #[cfg(feature = "tokio")]
 pub use crate::driver::OnWrongClock;
 #[cfg(feature = "tokio")]

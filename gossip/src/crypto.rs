@@ -62,6 +62,6 @@
 //! - After a handover to a new process, that process may accept a datagram with key/value state
 //!   once more. At worst, it then repeats a reply to that neighbour.
 
-pub use crate::core::crypto::{Entry, Keys, KeysError, Sealer};
+pub use crate::core::exports::{Entry, Keys, KeysError, Sealer};
 #[cfg(feature = "tokio")]
 pub use crate::driver::command::KeysInUse;

@@ -57,7 +57,7 @@
 //! sleeps, **a holder that wakes up still considers its leases valid**. Only the check of the
 //! fencing token then protects the resource.
 
-pub use crate::core::node::holder::{Holder, LeaseWait};
+pub use crate::core::exports::{Holder, LeaseWait};
 pub use crate::core::types::quorum_status::{Denial, LeaseState};
 pub use crate::core::types::view::{ClusterId, Epoch, LeaseName};
 #[cfg(feature = "tokio")]

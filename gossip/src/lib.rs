@@ -182,8 +182,12 @@
 //! guarantee](lease#platforms) on some of these systems.
 
 #![cfg_attr(
-    not(feature = "internals"),
-    allow(dead_code, unreachable_pub, reason = "only the feature `internals` exports some items")
+    not(all(feature = "internals", feature = "tokio")),
+    allow(
+        dead_code,
+        unreachable_pub,
+        reason = "some items are only for `internals` or the driver"
+    )
 )]
 
 pub mod clock;
@@ -235,7 +239,7 @@ pub use handle::{EventStream, MemberStream};
 pub use output::report;
 
 pub use crate::core::events::event::{Event, Verdict};
-pub use crate::core::node::member::Member;
+pub use crate::core::exports::Member;
 pub use crate::core::types::identity::{Identity, Incarnation, NodeId};
 pub use crate::core::types::metadata::Metadata;
 pub use crate::core::types::opinion::{Opinion, Suspicion};

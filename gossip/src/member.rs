@@ -17,16 +17,16 @@
 //!   [`Node::detector`](crate::Node::detector) returns it.
 
 pub use crate::core::events::event::Refusal;
-pub use crate::core::failure_detection::heartbeats::DetectorReading;
-pub use crate::core::node::member::Link;
+pub use crate::core::exports::DetectorReading;
+pub use crate::core::exports::Link;
+#[cfg(feature = "tokio")]
+pub use crate::core::types::ending::Ending;
 pub use crate::core::types::health::Health;
 pub use crate::core::types::identity::{BootId, StorageId, Version};
 pub use crate::core::types::metadata::MetadataChange;
 pub use crate::core::types::opinion::SuspicionReason;
 pub use crate::core::types::record::Pause;
 pub use crate::core::types::suspicion_level::LevelSource;
-#[cfg(feature = "tokio")]
-pub use crate::driver::end_waits::Ending;
 #[cfg(feature = "tokio")]
 pub use crate::driver::level_waits::WaitOutcome;
 #[cfg(feature = "tokio")]

@@ -127,7 +127,7 @@
 //! If your program drives a [`core::Node`](crate::core::Node) itself, use a [`Tracker`], which
 //! implements a pool as a state machine.
 
-pub use crate::core::pool::{Change, Filter, HOLD_DEFAULT, Peer, Snapshot, Tracker};
+pub use crate::core::exports::pool::{Change, Filter, HOLD_DEFAULT, Peer, Snapshot, Tracker};
 pub use crate::core::types::exclusion::Exclusion;
 #[cfg(feature = "stream")]
 pub use crate::handle::ChangeStream;

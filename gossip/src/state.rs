@@ -37,7 +37,7 @@
 //! Without tokio, use [`core::Node::write_state`](crate::core::Node::write_state),
 //! [`core::Node::state`](crate::core::Node::state) and a [`Cursor`].
 
-pub use crate::core::state::{
+pub use crate::core::exports::state::{
     Batch, Change, Cursor, FlushOutcome, KEY_MAX, KEY_OVERHEAD, MemberState, Snapshot, Stats,
     Status, VALUE_MAX, WriteError,
 };

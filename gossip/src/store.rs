@@ -20,9 +20,9 @@
 
 use std::time::Duration;
 
-pub use crate::core::consensus::quorum::record::INITIAL_RECORD;
+pub use crate::core::exports::record::INITIAL_RECORD;
 #[cfg(feature = "internals")]
-pub use crate::core::consensus::quorum::record::{Claim, Record, RecordError, Registration};
+pub use crate::core::exports::record::{Claim, Record, RecordError, Registration};
 pub use crate::core::types::store::{
     PendingTakeover, StoreCounters, StoreError, StoreReply, StoreRequest, StoreStatus, Version,
 };

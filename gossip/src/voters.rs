@@ -70,11 +70,11 @@
 //!
 //! `docs/design/protocol.md` in the repository specifies the rules.
 
-pub use crate::core::consensus::quorum::hard_state::StorageState;
 pub use crate::core::events::voter_health::{VoterCondition, VoterHealth};
+pub use crate::core::exports::ClusterVersion;
+pub use crate::core::exports::StorageState;
 pub use crate::core::types::quorum_status::QuorumStatus;
 pub use crate::core::types::view::View;
-pub use crate::core::voting::status::cluster_version::ClusterVersion;
 #[cfg(feature = "tokio")]
 pub use crate::driver::OnEviction;
 #[cfg(feature = "tokio")]

@@ -6,7 +6,7 @@ use std::time::Duration;
 use serde::{Deserialize, Deserializer, Serialize, Serializer, de};
 
 use super::settings::{Config, ConfigBuilder, Settings};
-use crate::core::consensus::quorum::LeaseConstraints;
+use crate::core::exports::LeaseConstraints;
 use crate::core::types::view::ClusterId;
 use crate::input_error::ConfigError;
 
@@ -75,7 +75,6 @@ impl ConfigBuilder {
     }
 
     /// The lease length, unless it is left to a default.
-    #[cfg(feature = "tokio")]
     pub(crate) fn chosen_lease(&self) -> Option<Duration> {
         self.lease
     }

@@ -13,7 +13,7 @@ use std::time::Duration;
 pub use self::settings::{Config, ConfigBuilder};
 pub use self::text::parse_duration;
 use crate::codec::limits::{DATAGRAM_MAX, SEAL_LEN, SKIPS_MAX};
-use crate::core::consensus::quorum::Settings;
+use crate::core::exports::Settings;
 use crate::core::types::identity::NodeId;
 use crate::core::types::view::LeaseLength;
 use crate::hash;

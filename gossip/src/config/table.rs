@@ -70,7 +70,6 @@ macro_rules! settings {
             )*
 
             /// Adds the settings of `earlier` that this one does not have.
-            #[cfg(feature = "tokio")]
             pub(crate) fn on_top_of(self, earlier: Self) -> Self {
                 Self {
                     cluster: self.cluster,
@@ -81,7 +80,6 @@ macro_rules! settings {
                 }
             }
 
-            #[cfg(feature = "tokio")]
             pub(crate) fn cluster(&self) -> &str {
                 &self.cluster
             }

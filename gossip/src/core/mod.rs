@@ -112,25 +112,27 @@ macro_rules! mark {
 }
 
 // `docs/design/architecture.md` maps these folders. Each is a component that changes only its own
-// state, and reads the others through arguments.
-pub(crate) mod budget;
-pub(crate) mod clock_estimation;
-pub(crate) mod clocks;
-pub(crate) mod consensus;
-pub(crate) mod context;
+// state, and reads the others through arguments. The rest of the crate sees only plain data, and
+// `driver_api`.
+mod budget;
+mod clock_estimation;
+mod clocks;
+mod consensus;
+mod context;
 #[cfg(feature = "crypto")]
-pub(crate) mod crypto;
+mod crypto;
 pub(crate) mod events;
-pub(crate) mod failure_detection;
+pub(crate) mod exports;
+mod failure_detection;
 mod lifecycle;
 mod membership;
 #[cfg(feature = "mutants")]
 pub mod mutant;
-pub(crate) mod node;
-pub(crate) mod pool;
-pub(crate) mod state;
+mod node;
+mod pool;
+mod state;
 pub(crate) mod types;
-pub(crate) mod voting;
+mod voting;
 
 /// Consensus on the next view: the trait [`Register`](register::Register) and its built-in engine,
 /// [`Paxos`](register::Paxos).
@@ -152,6 +154,7 @@ pub mod quorum {
 
 pub use self::context::outbox::Transmit;
 pub use self::lifecycle::{End, Rejoin, RejoinReason};
+pub(crate) use self::node::driver_api;
 pub use self::node::rejoin::RejoinSetup;
 pub use self::node::{Node, Setup};
 pub use self::types::time::Now;

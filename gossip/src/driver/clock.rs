@@ -8,8 +8,8 @@ use tokio::time::Instant;
 
 #[cfg(feature = "faults")]
 use super::net::faults::LinkFaults;
-use crate::core::clock_estimation::offset::READ_TIME_MAX_US;
-use crate::core::types::time::{Moment, Now};
+use crate::core::Now;
+use crate::core::driver_api::{Moment, READ_TIME_MAX_US};
 
 pub(super) use system::thread_cpu_time;
 

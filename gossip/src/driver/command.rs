@@ -13,11 +13,8 @@ use super::level_waits;
 use super::seed_parsing::Seed;
 use super::shared_status::LeaseCell;
 use crate::NodeId;
-use crate::core::Node as Core;
-use crate::core::crypto::{Entry, Keys};
-use crate::core::types::quorum_status::Denial;
-use crate::core::types::time::Now;
-use crate::core::types::view::LeaseName;
+use crate::core::driver_api::{Denial, Entry, Keys, LeaseName};
+use crate::core::{Node as Core, Now};
 use crate::error::SetError;
 use crate::input_error::CommandError;
 

@@ -2,7 +2,7 @@
 //!
 //! `docs/reference/levels.md` has the table of what each state means to a user.
 
-use crate::core::node::holder::LeaseWait;
+use crate::core::driver_api::LeaseWait;
 
 /// The contact with members. It only ever moves forward, even when the node rejoins.
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq)]

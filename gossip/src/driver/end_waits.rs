@@ -8,8 +8,7 @@ use std::time::Duration;
 use tokio::sync::oneshot;
 
 use super::level_waits::PAUSE_PER_WAIT;
-use crate::core::types::view::{Cause, Epoch, Subject};
-use crate::core::voting::verdict_requests::REQUESTS_MAX;
+use crate::core::driver_api::{Ending, Presence, REQUESTS_MAX, Subject};
 use crate::core::{Node as Core, Now};
 use crate::{Incarnation, NodeId};
 
@@ -20,28 +19,6 @@ const ABSENT_INTERVALS: u32 = 10;
 /// The least number of intervals between two batches of requests. A batch is as large as the voters
 /// can take, and they need about this long for it.
 const BATCH_INTERVALS: u32 = 3;
-
-/// How an incarnation has ended, as [`Node::wait_for_end`](crate::Node::wait_for_end) returns it.
-#[derive(Debug, Clone, Copy, PartialEq, Eq)]
-#[non_exhaustive]
-pub enum Ending {
-    /// The voters have declared it dead.
-    Dead {
-        /// The epoch of the view that decided it.
-        epoch: Epoch,
-    },
-    /// It has left gracefully.
-    Left,
-    /// The member has restarted or rejoined since, as this incarnation. That one may have ended
-    /// too.
-    Restarted(Incarnation),
-    /// The member is not in the member list, and nobody can give a verdict on it. Either the cluster
-    /// has no voters, or the incarnation is so high that no node can have had it.
-    ///
-    /// **This is not a proof of death.** Without voters, the member may be running on the other
-    /// side of a partition, and may return in the same incarnation.
-    Absent,
-}
 
 /// What a handle waits for.
 #[derive(Debug)]
@@ -96,14 +73,16 @@ impl EndWaits {
             return;
         }
         self.next_batch = now.boot + BATCH_INTERVALS * interval;
-        let is_due = |subject, wait: &Wait| {
-            wait.absent_at.is_some_and(|at| at <= now.boot) && core.can_request_verdict(subject)
-        };
-        let mut due = Vec::from_iter(self.waits.iter_mut().filter(|(it, wait)| is_due(*it, wait)));
+        let is_due = |wait: &Wait| wait.absent_at.is_some_and(|at| at <= now.boot);
+        let mut due = Vec::from_iter(self.waits.iter_mut().filter(|(_, wait)| is_due(wait)));
         due.sort_by_key(|(_, wait)| wait.absent_at);
         for (subject, wait) in due.into_iter().take(REQUESTS_MAX) {
-            wait.absent_at = Some(now.boot + ABSENT_INTERVALS * interval);
-            core.request_verdict(now, subject);
+            if core.presence(subject, now.boot)
+                == (Presence::Unlisted { can_request_verdict: true })
+            {
+                wait.absent_at = Some(now.boot + ABSENT_INTERVALS * interval);
+                core.request_verdict(now, subject);
+            }
         }
     }
 
@@ -129,29 +108,17 @@ impl EndWaits {
 
 impl Wait {
     fn poll(&mut self, core: &Core, now: Duration, subject: &Subject) -> Option<Ending> {
-        let (member, incarnation) = (&subject.id, subject.incarnation);
-        let tombstone = core.quorum().view().and_then(|view| view.tombstones.get(member));
-        if let Some(tombstone) = tombstone.filter(|tombstone| tombstone.incarnation == incarnation)
-        {
-            return Some(match tombstone.cause {
-                Cause::Dead => Ending::Dead { epoch: tombstone.epoch },
-                Cause::Left => Ending::Left,
-            });
+        match core.presence(subject, now) {
+            Presence::Ended(ending) => Some(ending),
+            Presence::MayRun => {
+                self.absent_at = None;
+                None
+            }
+            Presence::Unlisted { can_request_verdict } => {
+                let absent_at = now + ABSENT_INTERVALS * core.config().interval();
+                let is_absent = now >= *self.absent_at.get_or_insert(absent_at);
+                (is_absent && !can_request_verdict).then_some(Ending::Absent)
+            }
         }
-        if let Some(later) = core.newest_incarnation(member).filter(|newest| *newest > incarnation)
-        {
-            return Some(Ending::Restarted(later));
-        }
-        // A voter gets no tombstone when it leaves.
-        if core.announced_leave(member) == Some(incarnation) {
-            return Some(Ending::Left);
-        }
-        if core.is_listed(member) || !core.knows_members(now) || !core.has_current_view(now) {
-            self.absent_at = None;
-            return None;
-        }
-        let absent_at = now + ABSENT_INTERVALS * core.config().interval();
-        let is_absent = now >= *self.absent_at.get_or_insert(absent_at);
-        (is_absent && !core.can_request_verdict(subject)).then_some(Ending::Absent)
     }
 }

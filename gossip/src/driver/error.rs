@@ -6,8 +6,7 @@ use std::net::SocketAddr;
 use std::path::{Path, PathBuf};
 use std::sync::Arc;
 
-use crate::core::crypto::{Keys, KeysError};
-use crate::core::types::view::Epoch;
+use crate::core::driver_api::{Epoch, Keys, KeysError};
 use crate::input_error::{ConfigError, IdError, MetadataError, shown_as_messages};
 use crate::{Incarnation, NodeId};
 
@@ -424,7 +423,7 @@ pub enum StopReason {
     )]
     StoreReplaced {
         /// The cluster id in the record.
-        cluster_id: crate::core::types::view::ClusterId,
+        cluster_id: crate::core::driver_api::ClusterId,
     },
     /// The node has joined a cluster that does not use the node's [store](crate::store). It has
     /// written nothing about that cluster.
@@ -434,7 +433,7 @@ pub enum StopReason {
     )]
     WrongStore {
         /// The id of that cluster.
-        cluster_id: crate::core::types::view::ClusterId,
+        cluster_id: crate::core::driver_api::ClusterId,
     },
     /// The socket no longer works.
     #[error("its socket failed: {0}")]

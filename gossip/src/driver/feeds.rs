@@ -10,10 +10,8 @@ use std::time::Duration;
 use tokio::sync::{oneshot, watch};
 
 use crate::core::Node as Core;
-use crate::core::node::holder::Holder;
-use crate::core::pool::{Snapshot, Tracker};
-use crate::core::types::quorum_status::QuorumStatus;
-use crate::core::types::view::{ClusterId, Epoch, LeaseName, View};
+use crate::core::driver_api::pool::{Snapshot, Tracker};
+use crate::core::driver_api::{ClusterId, Epoch, Holder, LeaseName, QuorumStatus, View};
 
 /// The pause after reading the members: this much for each member, within the bounds below. Shorter
 /// pauses spend more CPU time on scans while the cluster changes, and longer ones leave a failed
@@ -60,7 +58,7 @@ pub(super) struct Feeds {
 type Stamp = (u64, Option<Epoch>, QuorumStatus);
 
 fn stamp(core: &Core) -> Stamp {
-    (core.revision(), core.quorum().view().map(|view| view.epoch), core.quorum().quorum_status())
+    (core.revision(), core.shared_view().map(|view| view.epoch), core.standing().quorum_status)
 }
 
 impl Feeds {
@@ -156,14 +154,14 @@ impl Feeds {
                 drop(sender.send_replace(tracker.snapshot().clone()));
             }
         }
-        core.listed_count()
+        core.join_progress().members
     }
 
     /// This takes no scan, and so does not wait for the pause. After a failed write, a new
     /// incarnation starts with an older view.
     fn refresh_view(&self, core: &Core) {
         if let Some(views) = &self.views
-            && let Some(view) = core.quorum().view()
+            && let Some(view) = core.shared_view()
             && views
                 .borrow()
                 .as_ref()
@@ -199,7 +197,7 @@ impl Feeds {
 
     /// Returns false if the core has no view, or an older one than holders were read from.
     fn note_view(&mut self, core: &Core) -> bool {
-        let Some(view) = core.quorum().view() else { return false };
+        let Some(view) = core.shared_view() else { return false };
         let older = self
             .view
             .is_some_and(|(cluster_id, epoch)| cluster_id == view.cluster_id && view.epoch < epoch);
@@ -236,10 +234,10 @@ mod tests {
 
     use super::*;
     use crate::core::Setup;
-    use crate::core::consensus::quorum::Durable;
-    use crate::core::pool::{Filter, HOLD_DEFAULT};
-    use crate::core::types::identity::{BootId, StorageId, Version};
+    use crate::core::quorum::Durable;
     use crate::driver::no_voters::NoVotersWarning;
+    use crate::member::{BootId, StorageId, Version};
+    use crate::pool::{Filter, HOLD_DEFAULT};
     use crate::{Config, Identity, Incarnation, Metadata, NodeId, Record, Status};
 
     const MS: Duration = Duration::from_millis(1);

@@ -41,9 +41,11 @@ pub(crate) struct Origin {
 impl FirstNode {
     pub(super) fn new(core: &Core, origin: Origin, now: Duration) -> Self {
         let Origin { has_seeds, has_store, was_in_cluster } = origin;
+        let own = &core.identity().id;
+        let has_other_voters = core.view().is_some_and(|view| view.voters().any(|it| it != own));
         Self {
             started: now,
-            was_in_cluster: was_in_cluster || core.has_other_voters(),
+            was_in_cluster: was_in_cluster || has_other_voters,
             has_store,
             is_doubtful: core.is_ready() && !has_store && (has_seeds || was_in_cluster),
             datagrams: datagrams(core),
@@ -53,7 +55,7 @@ impl FirstNode {
 
     /// Whether the core has the members of its cluster, or is certain to be the first of them.
     pub(super) fn has_members(&self, core: &Core) -> bool {
-        core.is_ready() && (!self.is_doubtful || core.has_caught_up())
+        core.is_ready() && (!self.is_doubtful || core.join_progress().has_caught_up)
     }
 
     /// Whether the node has waited for long enough. `is_first_seed` may make system calls.

@@ -15,8 +15,7 @@ use std::time::Duration;
 use serde::{Deserialize, Serialize};
 
 use super::clock::Clocks;
-use crate::core::crypto::Counts;
-use crate::core::types::time::Moment;
+use crate::core::driver_api::{Counts, Moment};
 use crate::log;
 use crate::{Config, NodeId, core, wire};
 
@@ -39,7 +38,7 @@ pub struct Handover(pub(crate) Box<Parts>);
 #[derive(Debug, Serialize, Deserialize)]
 pub(crate) struct Parts {
     pub(super) cluster: String,
-    pub(crate) core: core::node::handover::Handover,
+    pub(crate) core: core::driver_api::Handover,
     pub(super) counts: Counts,
     /// The host's `boot` and `raw` clocks at the moment from which the node counts its time.
     pub(super) origin: [Duration; 2],

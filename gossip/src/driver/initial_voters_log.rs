@@ -30,7 +30,7 @@ impl InitialVotersWarning {
     pub(super) fn check(&mut self, core: &Core, log: &mut IncidentLog, now: Duration) {
         if now >= self.due {
             self.check_missing(core, log, now);
-            self.check_count(core, now);
+            self.check_count(core);
         }
     }
 
@@ -39,19 +39,23 @@ impl InitialVotersWarning {
     fn check_missing(&mut self, core: &Core, log: &mut IncidentLog, now: Duration) {
         let voters = core.config().voters();
         let has_checked = std::mem::replace(&mut self.has_checked_missing, true);
-        if has_checked || core.quorum().view().is_some() || voters.contains(&core.identity().id) {
+        if has_checked || core.view().is_some() || voters.contains(&core.identity().id) {
             return;
         }
-        let names = Vec::from_iter(voters.iter().filter(|name| !core.is_listed(name)).cloned());
+        let names =
+            Vec::from_iter(voters.iter().filter(|name| core.member(name).is_none()).cloned());
         if !names.is_empty() {
             log.handle_problem(core, &Event::FoundersMissing { names }, now);
         }
     }
 
-    fn check_count(&mut self, core: &Core, now: Duration) {
-        let Some(view) = core.quorum().view() else { return };
+    fn check_count(&mut self, core: &Core) {
+        let Some(view) = core.view() else { return };
         // Until this node has met the others, its stored view may be out of date.
-        if self.has_checked_count || !core.knows_members(now) || view.voter_config.next.is_some() {
+        if self.has_checked_count
+            || !core.join_progress().knows_members
+            || view.voter_config.next.is_some()
+        {
             return;
         }
         self.has_checked_count = true;

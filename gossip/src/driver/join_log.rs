@@ -4,7 +4,7 @@ use std::net::SocketAddr;
 use std::time::Duration;
 
 use super::contact::MemberContact;
-use crate::core::events::event::Refusal;
+use crate::core::driver_api::Refusal;
 use crate::log;
 
 /// How long a failure lasts before it is logged. Nodes that start together miss each other at

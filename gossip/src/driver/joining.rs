@@ -10,7 +10,7 @@ use tokio::sync::oneshot;
 use super::contact::MemberContact;
 use super::first_node::FirstNode;
 use crate::core::Node as Core;
-use crate::core::types::quorum_status::QuorumStatus;
+use crate::core::driver_api::QuorumStatus;
 use crate::{Incarnation, NodeId, log};
 
 /// How long the first heartbeats of the neighbours are awaited. With the time until the task next
@@ -84,7 +84,7 @@ impl Joining {
             // A node in quorum is in its cluster, even if it is the only voter and member.
             MemberContact::Alone
                 if self.first_node.has_members(core)
-                    || core.quorum().quorum_status() == QuorumStatus::InQuorum =>
+                    || core.standing().quorum_status == QuorumStatus::InQuorum =>
             {
                 self.contact = MemberContact::Joined;
             }

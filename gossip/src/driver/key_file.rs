@@ -16,7 +16,7 @@ use zeroize::Zeroizing;
 
 use super::command::{Command, KeyFileResult, KeyRequest, ReloadReply};
 use super::error::KeyFileError;
-use crate::core::crypto::{Entry, Keys};
+use crate::core::driver_api::{Entry, Keys};
 #[cfg(unix)]
 use crate::log;
 
@@ -265,7 +265,7 @@ mod tests {
     use std::assert_matches;
 
     use super::*;
-    use crate::core::crypto::KeysError;
+    use crate::crypto::KeysError;
 
     const KEY: &str = "key AAECAwQFBgcICQoLDA0ODxAREhMUFRYXGBkaGxwdHh8=\n";
 

@@ -18,11 +18,11 @@ impl LeaseLengthWarning {
         Self { configured }
     }
 
-    pub(super) fn check(&mut self, core: &Core, now: Duration) {
+    pub(super) fn check(&mut self, core: &Core) {
         // Until this node has met the others, its stored view may be out of date.
         if self.configured.is_some()
-            && core.knows_members(now)
-            && let Some(view) = core.quorum().view()
+            && core.join_progress().knows_members
+            && let Some(view) = core.view()
             && let Some(configured) = self.configured.take()
             && let in_force = view.lease_length.get()
             && configured != in_force

@@ -14,9 +14,7 @@ use tokio::sync::{mpsc, oneshot};
 
 use super::command::{AcquireError, Command, LeaseReply, OwnedLease};
 use crate::core::Node as Core;
-use crate::core::consensus::quorum::{LEASES_MAX, Wanted};
-use crate::core::types::quorum_status::Denial;
-use crate::core::types::view::LeaseName;
+use crate::core::driver_api::{Denial, LEASES_MAX, LeaseName, Wanted};
 use crate::driver::shared_status::{EndCause, LeaseCell, SharedStatus};
 use crate::input_error::CommandError;
 use crate::log;
@@ -78,7 +76,7 @@ impl Leases {
 
     /// Creates handles for the leases that a new core has inherited from the previous process.
     pub(super) fn inherit(mut self, core: &Core) -> Self {
-        for (lease, _) in core.quorum().leases() {
+        for (lease, _) in core.own_leases() {
             let handle = self.create_handle(core, lease);
             self.inherited.extend(handle);
         }
@@ -98,7 +96,7 @@ impl Leases {
     pub(super) fn acquire(&mut self, core: &mut Core, lease: LeaseName, answer: LeaseReply) {
         // Otherwise a handle that was dropped a moment ago would still count.
         self.reconcile(core);
-        if wanted(core, &lease).is_none() && core.quorum().leases().count() >= LEASES_MAX {
+        if wanted(core, &lease).is_none() && core.own_leases().count() >= LEASES_MAX {
             self.drop_cancelled(core);
         }
         if let Err(refusal) = self.request(core, &lease) {
@@ -238,9 +236,10 @@ impl Leases {
                 has_changed = self.release_stray(core);
             }
         }
-        self.status.publish_storage(core.quorum().storage());
+        let standing = core.standing();
+        self.status.publish_storage(standing.storage);
         self.status.publish_clock(core.clock());
-        self.status.publish(core.quorum().quorum_status(), core.quorum().lease_until());
+        self.status.publish(standing.quorum_status, standing.lease_until);
     }
 
     /// Forgets the cancelled requests that no call has continued in time, which makes them stray.
@@ -371,9 +370,9 @@ impl Leases {
 
     /// Returns `None` if the core does not hold the lease.
     fn create_handle(&mut self, core: &Core, lease: &LeaseName) -> Option<OwnedLease> {
-        let ((token, _), cluster_id) = (core.held_lease(lease)?, core.view()?.cluster_id);
+        let ((token, until), cluster_id) = (core.held_lease(lease)?, core.view()?.cluster_id);
         // The deadline must be published before the owner can check the handle.
-        self.status.publish(core.quorum().quorum_status(), core.quorum().lease_until());
+        self.status.publish(core.standing().quorum_status, until);
         let cell = Arc::new(LeaseCell::new(self.status.clone(), lease.clone(), token, cluster_id));
         self.states.insert(lease.clone(), State::Held(cell.clone()));
         Some(OwnedLease { cell, commands: self.commands.clone() })
@@ -382,7 +381,7 @@ impl Leases {
     /// Releases one lease that the core holds or requests without a handle or a caller, or while
     /// barred. True if it did.
     fn release_stray(&mut self, core: &mut Core) -> bool {
-        let stray = core.quorum().leases().find(|(lease, wanted)| {
+        let stray = core.own_leases().find(|(lease, wanted)| {
             let has_ended =
                 matches!(wanted, Wanted::Return { again: false, .. } | Wanted::Abandoned { .. });
             let is_needed = match self.states.get(*lease) {
@@ -453,7 +452,7 @@ fn is_held(core: &Core, cell: &LeaseCell) -> bool {
 }
 
 fn wanted(core: &Core, lease: &LeaseName) -> Option<Wanted> {
-    core.quorum().leases().find(|(name, _)| *name == lease).map(|(_, wanted)| wanted)
+    core.own_leases().find(|(name, _)| *name == lease).map(|(_, wanted)| wanted)
 }
 
 #[cfg(test)]
@@ -462,9 +461,9 @@ mod tests {
 
     use super::*;
     use crate::core::Setup;
-    use crate::core::consensus::quorum::Durable;
-    use crate::core::types::identity::{BootId, StorageId};
+    use crate::core::quorum::Durable;
     use crate::driver::clock::Clocks;
+    use crate::member::{BootId, StorageId};
     use crate::{Config, Identity, Incarnation, Metadata, NodeId};
 
     fn name() -> LeaseName {
@@ -525,7 +524,7 @@ mod tests {
         let (answer, mut during) = oneshot::channel();
         leases.acquire(&mut core, other.clone(), answer);
         leases.reconcile(&mut core);
-        assert_eq!(core.quorum().leases().count(), 0);
+        assert_eq!(core.own_leases().count(), 0);
         leases.bar(&mut core, false);
         leases.reconcile(&mut core);
         for lease in [name(), other] {

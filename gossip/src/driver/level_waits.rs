@@ -63,9 +63,11 @@ impl LevelWaits {
                 let seen_in = core.identity().incarnation;
                 return self.waits.push(Wait { request, incarnation, seen_in, seen_at: now });
             }
-            None if core.awaits_level(&request.member) => return self.early.push(request),
-            None if core.has_left(&request.member, Incarnation::FIRST) => WaitOutcome::Left,
-            None => WaitOutcome::Unknown,
+            None => match core.why_no_level(&request.member, Incarnation::FIRST) {
+                why if why.is_early => return self.early.push(request),
+                why if why.has_left => WaitOutcome::Left,
+                _ => WaitOutcome::Unknown,
+            },
         };
         _ = request.answer.send(outcome);
     }
@@ -107,7 +109,7 @@ impl Wait {
                 self.seen_at = now;
                 (level.value >= self.request.threshold).then_some(WaitOutcome::Reached(level))
             }
-            _ if core.has_left(member, self.incarnation) => Some(WaitOutcome::Left),
+            _ if core.why_no_level(member, self.incarnation).has_left => Some(WaitOutcome::Left),
             // A lease of the next incarnation can be known before its record.
             _ if let Some(next) = self.later_holder(core) => Some(WaitOutcome::Restarted(next)),
             // This node has rejoined, and learns the members anew.
@@ -121,7 +123,7 @@ impl Wait {
     }
 
     fn later_holder(&self, core: &Core) -> Option<Incarnation> {
-        let mut owners = core.quorum().view()?.leases.iter().map(|(_, grant)| &grant.owner);
+        let mut owners = core.view()?.leases.iter().map(|(_, grant)| &grant.owner);
         let later =
             owners.find(|it| it.id == self.request.member && it.incarnation > self.incarnation);
         later.map(|owner| owner.incarnation)

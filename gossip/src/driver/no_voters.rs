@@ -2,9 +2,8 @@
 
 use std::time::Duration;
 
-use crate::core::Node as Core;
-use crate::core::node::holder::LeaseWait;
-use crate::core::types::time::Now;
+use crate::core::driver_api::LeaseWait;
+use crate::core::{Node as Core, Now};
 use crate::log;
 
 /// In heartbeat intervals: a node that has just joined a cluster with voters has received a view by
@@ -23,8 +22,8 @@ impl NoVotersWarning {
     /// Returns true if it has logged the warning now.
     pub(super) fn check(&mut self, core: &Core, clock: impl FnOnce() -> Now) -> bool {
         // The clock is read only while a lease is wanted without a view, which is rare.
-        if let Some((lease, _)) = core.quorum().leases().next()
-            && core.quorum().view().is_none()
+        if let Some((lease, _)) = core.own_leases().next()
+            && core.view().is_none()
             && let now = clock()
             && core.why_waiting(now, lease) == Some(LeaseWait::NoVoters)
         {

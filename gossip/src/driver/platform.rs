@@ -37,7 +37,7 @@ pub(crate) trait VirtualHost: Debug + Send + Sync {
     fn on_lease_check(&self, _is_peek: bool) {}
     /// The node has this view, which need not be new.
     #[cfg(feature = "testing")]
-    fn on_view(&self, _node: &crate::NodeId, _view: &crate::core::types::view::View) {}
+    fn on_view(&self, _node: &crate::NodeId, _view: &crate::core::driver_api::View) {}
     /// The application has caught a panic, and goes on.
     #[cfg(feature = "testing")]
     fn on_caught_panic(&self, _panic: &(dyn std::any::Any + Send)) {}

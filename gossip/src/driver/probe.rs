@@ -9,8 +9,7 @@ use tokio::net::UdpSocket;
 use tokio::time::timeout;
 
 use crate::config::Config;
-use crate::core::crypto::{Keys, Sealer};
-use crate::core::types::identity::{Identity, Incarnation, NodeId, StorageId};
+use crate::core::driver_api::{Identity, Incarnation, Keys, NodeId, Sealer, StorageId};
 use crate::wire::{
     self, Count, DATAGRAM_MAX, Encoder, Extension, Head, Heartbeat, HeartbeatInterval, Item,
     Micros, Minor, QuorumStatus, Reject, Tag,

@@ -4,7 +4,7 @@
 use tokio::sync::oneshot;
 
 use crate::core::Node as Core;
-use crate::core::types::view::LeaseName;
+use crate::core::driver_api::LeaseName;
 
 /// Each caller, with the lease that it has released, if any.
 #[derive(Debug, Default)]
@@ -19,7 +19,7 @@ impl SendWaits {
     /// the requests sends none for its own release, so its caller waits for the decision.
     pub(super) fn handle_sent(&mut self, core: &Core) {
         let is_sent = |(released, _): &mut (Option<LeaseName>, _)| {
-            released.as_ref().is_none_or(|lease| !core.quorum().is_releasing_here(lease))
+            released.as_ref().is_none_or(|lease| !core.is_releasing_here(lease))
         };
         for (_, answer) in self.0.extract_if(.., is_sent) {
             // The caller may have stopped waiting.

@@ -3,7 +3,8 @@
 use tokio::sync::watch;
 
 use crate::core::Node as Core;
-use crate::core::state::{Flushed, Snapshot, Status};
+use crate::core::driver_api::Flushed;
+use crate::core::driver_api::state::{Snapshot, Status};
 use crate::log;
 
 #[derive(Debug, Clone, Default)]

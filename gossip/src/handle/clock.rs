@@ -3,7 +3,7 @@
 use std::time::Duration;
 
 use super::Node;
-use crate::core::clocks::{Bounds, ClockOffset, MemberClock};
+use crate::core::driver_api::{Bounds, ClockOffset, MemberClock};
 use crate::driver::error::Stopped;
 
 /// Reads the cluster time and clock offsets. Created by [`Node::clock`], and holds a handle to the

@@ -18,7 +18,7 @@ use tower::{Service, discover};
 use super::suspect_gate::SuspectGate;
 use super::{ChangeStream, Pool};
 use crate::NodeId;
-use crate::core::pool::{Change, Peer};
+use crate::core::driver_api::pool::{Change, Peer};
 use crate::driver::error::Stopped;
 
 /// The pause before the first replacement: hardly noticed by requests, yet too long to spin.

@@ -2,7 +2,7 @@
 
 use std::path::PathBuf;
 
-use crate::core::types::identity::StorageId;
+use crate::core::driver_api::StorageId;
 use crate::driver::disk_thread::Worker;
 use crate::driver::error::StartError;
 use crate::driver::handover::{Handover, warn_unused};

@@ -6,7 +6,7 @@ use std::time::Duration;
 use tokio::sync::watch;
 
 use super::{Node, NodeError};
-use crate::core::consensus::quorum::LEASES_MAX;
+use crate::core::driver_api::LEASES_MAX;
 use crate::driver::Command;
 use crate::driver::command::{AcquireError, OwnedLease};
 use crate::driver::feeds::Request;

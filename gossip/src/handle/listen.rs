@@ -6,7 +6,7 @@ use std::time::Duration;
 
 use super::builder::{Builder, SOCKET_BUFFER_DEFAULT};
 use crate::Config;
-use crate::core::crypto::Keys;
+use crate::core::driver_api::Keys;
 use crate::driver::disk_thread::Worker;
 use crate::driver::error::StartError;
 use crate::driver::key_file::KeyFile;

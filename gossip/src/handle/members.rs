@@ -7,7 +7,8 @@ use std::time::Duration;
 use tokio::sync::watch;
 
 use super::{Node, NodeError, PoolBuilder};
-use crate::driver::end_waits::{self, Ending};
+use crate::core::driver_api::Ending;
+use crate::driver::end_waits;
 use crate::driver::joining::Question;
 use crate::driver::{Command, Status};
 use crate::error::Stopped;

@@ -8,7 +8,7 @@ use tokio::sync::watch;
 
 use super::state::Subscription;
 use super::{Node, NodeError};
-use crate::core::pool::{Change, Filter, HOLD_DEFAULT, Snapshot, Tracker};
+use crate::core::driver_api::pool::{Change, Filter, HOLD_DEFAULT, Snapshot, Tracker};
 use crate::driver::Command;
 use crate::driver::error::Stopped;
 use crate::driver::feeds::Request;

@@ -15,7 +15,7 @@ use super::closing;
 use super::identify::{identify, usable_handover};
 use super::listen::{Listener, advertised};
 use super::{Builder, Node, Shared};
-use crate::core::types::identity::StorageId;
+use crate::core::driver_api::StorageId;
 use crate::driver::error::StartError;
 use crate::driver::exit::file_system::remote_file_system;
 use crate::driver::exit::writer::{ExitFiles, ExitSetup};

@@ -6,8 +6,10 @@ use tokio::sync::watch;
 
 use super::{FlushError, Node, NodeError};
 use crate::NodeId;
-use crate::core::pool;
-use crate::core::state::{Batch, Change, Cursor, FlushOutcome, MemberState, Snapshot, Stats};
+use crate::core::driver_api::pool;
+use crate::core::driver_api::state::{
+    Batch, Change, Cursor, FlushOutcome, MemberState, Snapshot, Stats,
+};
 use crate::driver::Command;
 use crate::driver::error::Stopped;
 use crate::driver::state_feed::Published;

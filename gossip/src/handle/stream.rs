@@ -8,7 +8,7 @@ use std::task::{Context, Poll, ready};
 use futures_core::Stream;
 
 use super::{Changes, Events, Watch};
-use crate::core::pool::Change;
+use crate::core::driver_api::pool::Change;
 use crate::{Event, Member};
 
 /// A future that yields the next value and returns the subscription.

@@ -7,7 +7,7 @@ use std::task::{Context, Poll, ready};
 use tokio::sync::watch;
 
 use crate::NodeId;
-use crate::core::pool::Snapshot;
+use crate::core::driver_api::pool::Snapshot;
 
 pub(super) struct SuspectGate {
     member: NodeId,

@@ -6,10 +6,10 @@ use std::time::Duration;
 
 use super::*;
 use crate::codec::limits::DATAGRAM_MAX;
-use crate::core::events::event::Refusal;
-use crate::core::types::identity::InstanceId;
 use crate::driver::OnEviction;
+use crate::member::Refusal;
 use crate::testing::{Network, PORT};
+use crate::wire::InstanceId;
 use crate::wire::{self, Encoder, Head};
 use crate::{Config, Incarnation};
 

@@ -21,7 +21,7 @@ impl Node {
     /// This node's stored view: the voters, the nodes that are suspended, dead or have left, and
     /// the lease holders. `None` until this node has learned of the bootstrap.
     pub async fn view(&self) -> Result<Option<Arc<View>>, Stopped> {
-        self.ask(|core, _| core.quorum().view().cloned()).await
+        self.ask(|core, _| core.shared_view().cloned()).await
     }
 
     /// Follows the [`view`](Self::view), without taking any [events](Self::events).

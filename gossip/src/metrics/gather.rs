@@ -3,14 +3,11 @@
 use std::time::{Duration, UNIX_EPOCH};
 
 use super::{Kind, Metric, Metrics};
-use crate::core::Node;
-use crate::core::consensus::quorum::StorageState;
-use crate::core::events::counters::Counters;
-use crate::core::events::voter_health::VoterCondition;
-use crate::core::state::Status;
-use crate::core::types::exclusion::Exclusion;
-use crate::core::types::quorum_status::QuorumStatus;
-use crate::core::types::time::Now;
+use crate::core::driver_api::state::Status;
+use crate::core::driver_api::{
+    Counters, Exclusion, Gauges, QuorumStatus, Standing, StorageState, VoterCondition,
+};
+use crate::core::{Node, Now};
 use crate::report;
 use crate::store::StoreStatus;
 use crate::wire::Reject;
@@ -108,8 +105,9 @@ impl Node {
         let labels = [("version", env!("CARGO_PKG_VERSION"))];
         let info = ("gossip_info", "The cluster, name and version of this node");
         all.add(Kind::Gauge, info, &labels, 1.0);
-        self.collect_members(&mut all, now);
-        self.collect_detectors(&mut all, now);
+        let gauges = self.gauges(now.boot);
+        self.collect_members(&mut all, &gauges);
+        self.collect_detectors(&mut all, &gauges, now);
         self.collect_quorum(&mut all, now);
         if let Some(status) = self.store_status(now) {
             collect_store(&mut all, &status);
@@ -124,7 +122,7 @@ impl Node {
         all.finish(self.config().cluster(), self.identity().id.as_str())
     }
 
-    fn collect_members(&self, all: &mut Collector, now: Now) {
+    fn collect_members(&self, all: &mut Collector, gauges: &Gauges<'_>) {
         let mut members = 0_u32;
         let mut usable = 0_u32;
         let mut rtts = Vec::new();
@@ -149,11 +147,11 @@ impl Node {
             let until = exclusion.until().and_then(|until| until.duration_since(UNIX_EPOCH).ok());
             all.add(Kind::Gauge, EXCLUDED_UNTIL, &labels, until.unwrap_or_default().as_secs_f64());
         }
-        all.gauge("gossip_accusers", "Nodes that suspect this one", self.own_accusers() as f64);
+        all.gauge("gossip_accusers", "Nodes that suspect this one", gauges.accusers as f64);
         all.gauge(
             "gossip_phi_max",
             "Highest phi of the links to current neighbours",
-            self.phi_max(now.boot),
+            gauges.phi_max,
         );
         rtts.sort_unstable();
         for (of, rtt) in [("median", rtts.get(rtts.len() / 2)), ("slowest", rtts.last())] {
@@ -164,8 +162,8 @@ impl Node {
     }
 
     /// Only present neighbours have samples, so their number does not grow with the cluster.
-    fn collect_detectors(&self, all: &mut Collector, now: Now) {
-        for (member, level) in self.monitored_levels(now.boot) {
+    fn collect_detectors(&self, all: &mut Collector, gauges: &Gauges<'_>, now: Now) {
+        for &(member, level) in &gauges.levels {
             all.add(Kind::Gauge, MEMBER_LEVEL, &[("member", member.as_str())], level);
         }
         let readings = self.detectors(now.boot);
@@ -234,8 +232,7 @@ impl Node {
     }
 
     fn collect_quorum(&self, all: &mut Collector, now: Now) {
-        let quorum = self.quorum();
-        let status = quorum.quorum_status();
+        let Standing { quorum_status: status, lease_until, storage, .. } = self.standing();
         // Every status has a sample, so that a query need not deal with series that come and go.
         for one in [
             QuorumStatus::Unvoted,
@@ -247,20 +244,15 @@ impl Node {
             all.add(Kind::Gauge, QUORUM_STATUS, &[("standing", &label)], flag(one == status));
         }
         for one in [StorageState::None, StorageState::Good, StorageState::Failed] {
-            all.add(
-                Kind::Gauge,
-                STORAGE,
-                &[("state", &one.to_string())],
-                flag(one == quorum.storage()),
-            );
+            all.add(Kind::Gauge, STORAGE, &[("state", &one.to_string())], flag(one == storage));
         }
         let left = match status {
-            QuorumStatus::InQuorum => quorum.lease_until().boot.saturating_sub(now.boot),
+            QuorumStatus::InQuorum => lease_until.boot.saturating_sub(now.boot),
             _ => Duration::ZERO,
         };
         let help = "How long this node stays in quorum without further vouchers";
         all.gauge("gossip_quorum_left_seconds", help, left.as_secs_f64());
-        let (Some(view), Some(health)) = (quorum.view(), self.voter_health()) else { return };
+        let (Some(view), Some(health)) = (self.view(), self.voter_health()) else { return };
         let cluster_id = view.cluster_id.to_string();
         all.add(
             Kind::Gauge,
@@ -276,8 +268,8 @@ impl Node {
             "Healthy voters, as seen from this node",
             healthy as f64,
         );
-        for (lease, _) in quorum.leases() {
-            let Some(token) = quorum.holds(lease) else { continue };
+        for (lease, _) in self.own_leases() {
+            let Some((token, _)) = self.held_lease(lease) else { continue };
             let held = ("gossip_lease_token", "The fencing token of a lease that this node holds");
             all.add(Kind::Gauge, held, &[("lease", lease.as_str())], token.get() as f64);
         }

@@ -71,7 +71,7 @@ mod tests;
 
 use std::fmt;
 
-pub use crate::core::events::counters::Counters;
+pub use crate::core::driver_api::Counters;
 pub use crate::wire::frame::Reject;
 
 /// All metrics of a node at one moment. Created by [`Node::metrics`](crate::Node::metrics).

@@ -5,10 +5,9 @@ use std::time::Duration;
 
 use super::Metrics;
 use super::{Kind, Metric};
-use crate::core::events::counters::Counters;
-use crate::core::types::identity::{BootId, StorageId};
-use crate::core::types::time::Now;
-use crate::core::{Node, Setup};
+use crate::core::{Node, Now, Setup};
+use crate::member::{BootId, StorageId};
+use crate::metrics::Counters;
 use crate::{Config, Identity, Incarnation, Metadata, NodeId};
 
 fn node() -> Node {

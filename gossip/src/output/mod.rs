@@ -9,8 +9,8 @@ mod text;
 #[cfg(feature = "tokio")]
 pub(crate) use text::event::{advice, routine_event};
 
-use crate::core::consensus::quorum::Voters;
 use crate::core::types::view::Epoch;
+use crate::core::types::view::Voters;
 use crate::{NodeId, Verdict};
 
 /// The voters' names in alphabetical order. A view itself sorts voters by storage id.

@@ -6,7 +6,7 @@ use std::time::Duration;
 use tokio::time::Instant;
 
 use super::lock::lock;
-use crate::core::types::time::Now;
+use crate::core::Now;
 use crate::driver::clock::VirtualClock;
 
 /// The rate of a clock without drift, in parts per million.

@@ -4,7 +4,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::net::IpAddr;
 
 use crate::NodeId;
-use crate::core::types::view::{ClusterId, Epoch, View};
+use crate::core::driver_api::{ClusterId, Epoch, View};
 use crate::lease::LeaseName;
 
 /// Something that a host does, for [`Fault::after`](super::Fault::after).

@@ -10,7 +10,7 @@ use super::host::Host;
 use super::net::between;
 use super::network::Network;
 use super::scheduler::HostState;
-use crate::core::context::rng::Rng;
+use crate::core::driver_api::Rng;
 
 /// How long a fault lasts: from too short to be noticed, to three default lease lengths.
 const LENGTH: RangeInclusive<Duration> = Duration::from_millis(50)..=Duration::from_secs(3);

@@ -15,7 +15,7 @@ use tokio::time::Instant;
 
 use super::lock::lock;
 use super::mistakes::{PollWatch, text_of};
-use crate::core::context::rng::Rng;
+use crate::core::driver_api::Rng;
 use crate::driver::platform::BoxFuture;
 
 /// Paused time advances only when all tasks wait, so a busy loop would never reach the time limit.

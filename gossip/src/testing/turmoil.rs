@@ -38,7 +38,7 @@ use super::clock::HostClock;
 use super::disk::Disk;
 use super::lock::lock;
 use super::ports::PORT;
-use crate::core::context::rng::Rng;
+use crate::core::driver_api::Rng;
 use crate::driver::clock::VirtualClock;
 use crate::driver::error::StorageError;
 use crate::driver::platform::{BoxFuture, VirtualHost};

@@ -21,7 +21,7 @@ use super::moments::{Moment, Moments};
 use super::net::{Conditions, Links, crashed};
 use super::scheduler::{HostState, Scheduler};
 use super::timeline::{Failure, Timeline};
-use crate::core::context::rng::Rng;
+use crate::core::driver_api::Rng;
 use crate::lease::LeaseName;
 
 /// Paused time advances for ever while a test waits for something that never happens.

@@ -8,7 +8,7 @@ use serde::{Deserialize, Serialize};
 use crate::codec::bounded::Tag;
 use crate::codec::limits::CLAIM_MAX;
 use crate::codec::pack::pack;
-use crate::core::consensus::quorum::Message;
+use crate::core::exports::Message;
 use crate::core::types::opinion::Level;
 
 /// What one node has found out about a member during a mass failure. Both are named by the upper

@@ -8,7 +8,7 @@ use serde::{Deserialize, Serialize};
 use super::heartbeat::Heartbeat;
 use super::membership::Refusal;
 use crate::codec::bounded::{Padding, Tag};
-use crate::core::consensus::quorum::Envelope;
+use crate::core::exports::Envelope;
 use crate::core::types::identity::{Incarnation, InstanceId, Key, Version};
 use crate::core::types::opinion::Opinions;
 use crate::core::types::record::Record;

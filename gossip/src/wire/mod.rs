@@ -44,8 +44,9 @@ pub use message::{Bucket, Head, Item, Stamp, Sums};
 pub use state::{StateMessage, StateRounds, StateSummary};
 
 pub use crate::codec::limits::DATAGRAM_MAX;
-pub use crate::core::consensus::paxos::{Ballot, RegisterMessage, Round};
-pub use crate::core::consensus::quorum::{Envelope, Message, QuorumStatus};
+pub use crate::core::exports::{Ballot, RegisterMessage, Round};
+pub use crate::core::exports::{Envelope, Message};
 pub use crate::core::types::exit_notice::ExitNotice;
 pub use crate::core::types::identity::{InstanceId, Key};
 pub use crate::core::types::opinion::{Doubt, Doubts, Level, Opinions};
+pub use crate::core::types::quorum_status::QuorumStatus;

@@ -3,6 +3,7 @@
 
 mod allocation;
 mod arrivals;
+mod boundary;
 mod example_driver;
 mod fuzz_seeds;
 mod golden;

@@ -13,6 +13,5 @@ mod window;
 pub use entry::Entry;
 pub use keys::Keys;
 pub use parse::KeysError;
-#[cfg(feature = "tokio")]
 pub(crate) use sealer::Counts;
 pub use sealer::Sealer;

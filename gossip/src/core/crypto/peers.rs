@@ -52,13 +52,11 @@ impl Peers {
     }
 
     /// Takes the floors from the previous process.
-    #[cfg(feature = "tokio")]
     pub(super) fn continue_after(&mut self, floors: BTreeMap<u64, u64>) {
         self.floors = floors;
     }
 
     /// The floors for the next process.
-    #[cfg(feature = "tokio")]
     pub(super) fn next_floors(&self) -> BTreeMap<u64, u64> {
         let mut floors: BTreeMap<_, _> =
             self.by_id.iter().map(|(&id, peer)| (id, peer.latest)).collect();

@@ -119,14 +119,12 @@ impl Sealer {
 }
 
 /// What the next process of an incarnation needs so that it repeats no nonce and accepts no replay.
-#[cfg(feature = "tokio")]
 #[derive(Debug, Clone, Default, serde::Serialize, serde::Deserialize)]
 pub(crate) struct Counts {
     sent: u64,
     received: BTreeMap<u64, u64>,
 }
 
-#[cfg(feature = "tokio")]
 impl Sealer {
     pub(crate) fn counts(&self) -> Counts {
         Counts { sent: self.count.max(self.bulk_count), received: self.peers.next_floors() }

@@ -36,7 +36,6 @@ pub(crate) struct OwnAddress {
 
 /// A peer's statement that it sees this node at a seed's address, which may be a load balancer's.
 #[derive(Debug, Clone, Copy)]
-#[cfg_attr(not(feature = "tokio"), expect(dead_code, reason = "only the driver checks claims"))]
 pub(crate) struct Claim {
     pub(crate) by: InstanceId,
     /// Where the statement came from, and where its sender can be asked again.
@@ -99,7 +98,6 @@ impl OwnAddress {
         }
     }
 
-    #[cfg(feature = "tokio")]
     pub(crate) fn defer_claims(&mut self) {
         self.defers_claims = true;
     }
@@ -112,7 +110,6 @@ impl OwnAddress {
         self.claim = Some(claim);
     }
 
-    #[cfg(feature = "tokio")]
     pub(crate) fn take_claim(&mut self) -> Option<Claim> {
         self.claim.take()
     }

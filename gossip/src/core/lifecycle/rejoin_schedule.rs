@@ -91,7 +91,6 @@ impl RejoinSchedule {
         self.wait.filter(|wait| wait.backoff_ends > wait.began).map(|wait| wait.backoff_ends)
     }
 
-    #[cfg(feature = "tokio")]
     pub(crate) fn was_cut_off(&self) -> bool {
         self.wait.is_some_and(|wait| wait.was_cut_off)
     }

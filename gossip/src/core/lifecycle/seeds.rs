@@ -128,18 +128,15 @@ impl Seeds {
     }
 
     /// Whether this incarnation is not ready yet, and has not waited long for that.
-    #[cfg(feature = "tokio")]
     pub(crate) fn is_catching_up(&self, cx: &Context, now: Duration) -> bool {
         !self.ready && now < self.started + cx.config.seed_retry_max
     }
 
-    #[cfg(feature = "tokio")]
     pub(crate) fn has_caught_up(&self) -> bool {
         self.caught_up
     }
 
     /// Whether this incarnation is ready without another node, and has waited long for one.
-    #[cfg(feature = "tokio")]
     pub(crate) fn seems_first(&self, cx: &Context, now: Duration) -> bool {
         self.ready && now >= self.started + cx.config.seed_retry_max
     }

@@ -12,18 +12,6 @@ use crate::core::types::record::Record;
 use crate::wire::Frame;
 
 impl Node {
-    /// The trusted neighbours that did not reply at the address in their record, each with the
-    /// address at which this node reaches it instead.
-    #[cfg(feature = "tokio")]
-    pub(crate) fn fallback_addrs(&self) -> impl Iterator<Item = (&Record, SocketAddr)> {
-        self.detection.trusted().filter_map(|peer| {
-            let record = self.membership.members.record(peer.key)?;
-            let is_listed_there = crate::core::context::is_same_addr(record.addr, peer.addr);
-            (!is_listed_there && !record.addr.ip().is_unspecified())
-                .then_some((&**record, peer.addr))
-        })
-    }
-
     /// Handles a peer's statement that it sees this node at `observed`.
     pub(super) fn handle_observed_addr(
         &mut self,

@@ -81,7 +81,11 @@ impl Node {
     /// The members' own newer records replace these, and none counts as heard. Nodes with a
     /// tombstone in the stored view are skipped.
     #[cfg_attr(feature = "internals", visibility::make(pub))]
-    pub(crate) fn introduce(&mut self, now: Now, records: impl IntoIterator<Item = Arc<Record>>) {
+    pub(in crate::core) fn introduce(
+        &mut self,
+        now: Now,
+        records: impl IntoIterator<Item = Arc<Record>>,
+    ) {
         self.advance(now);
         for record in records {
             let has_ended = record.status == Status::Left
@@ -101,7 +105,7 @@ impl Node {
     /// Like [`introduce`](Self::introduce), for a shared roster. A node that knows no other keeps
     /// only pointers until an entry changes.
     #[cfg_attr(feature = "internals", visibility::make(pub))]
-    pub(crate) fn introduce_all(&mut self, now: Now, roster: &Roster) {
+    pub(in crate::core) fn introduce_all(&mut self, now: Now, roster: &Roster) {
         self.advance(now);
         // The stored view may have tombstones for some of the members.
         let is_shared = self.view().is_none() && self.membership.take_over(&self.cx, roster);
@@ -250,15 +254,6 @@ impl Node {
         let held = self.voting.release(lease);
         self.drain_voting();
         Ok(held)
-    }
-
-    /// Ends the handle of a held lease, but lets the lease expire instead of releasing it. Call
-    /// [`leave`](Self::leave) next.
-    #[cfg(feature = "tokio")]
-    pub(crate) fn abandon(&mut self, now: Now, lease: &NodeId) {
-        self.advance(now);
-        self.voting.abandon(lease);
-        self.drain_voting();
     }
 
     /// Requests these voters, which must be reachable and have stable storage. A

@@ -26,13 +26,13 @@ impl Node {
     /// passed for five intervals or 0.5 s. Also true during a mass failure, when CPU time is
     /// scarce, unless this node relies on vouchers.
     #[cfg_attr(feature = "internals", visibility::make(pub))]
-    pub(crate) fn heartbeats_can_wait(&self, now: Duration) -> bool {
+    pub(in crate::core) fn heartbeats_can_wait(&self, now: Duration) -> bool {
         self.is_idle(now) || (self.is_in_mass_failure() && !self.voting.relies_on_vouchers())
     }
 
     /// Whether only heartbeats have passed for a while, and this node's vouchers are far from
     /// expiry.
-    pub(crate) fn is_idle(&self, now: Duration) -> bool {
+    pub(in crate::core) fn is_idle(&self, now: Duration) -> bool {
         let interval = self.cx.config.interval;
         let is_busy = now < self.last_exchange + BUSY_READ_DELAYS * read_delay_max(interval);
         let needs_vouchers =
@@ -45,7 +45,7 @@ impl Node {
     /// wait](Self::heartbeats_can_wait) because no reply is due, and so many arrive that polling is
     /// cheaper than waking up for each.
     #[cfg_attr(feature = "internals", visibility::make(pub))]
-    pub(crate) fn can_wait(&self, now: Duration) -> bool {
+    pub(in crate::core) fn can_wait(&self, now: Duration) -> bool {
         let interval = self.cx.config.interval;
         let polls = interval.as_secs_f64() / read_delay_max(interval).as_secs_f64();
         let downloads = self.state.replicator.as_ref().is_some_and(|state| state.is_downloading());

@@ -1,7 +1,4 @@
-//! Exit notices: who must get the one about this node, and what this node does with those about
-//! others.
-
-use std::net::SocketAddr;
+//! Exit notices: what this node does with those about other processes.
 
 use super::Node;
 use crate::core::types::time::Now;
@@ -9,31 +6,11 @@ use crate::wire::ExitNotice;
 
 /// Exit notices.
 impl Node {
-    /// The addresses to which to send an [`ExitNotice`] about this node: those of its peers and of
-    /// the voters.
-    #[cfg_attr(feature = "internals", visibility::make(pub))]
-    pub(crate) fn exit_recipients(&self) -> impl Iterator<Item = SocketAddr> {
-        let peers = self.detection.peers();
-        let voters = self.view().into_iter().flat_map(|view| view.voter_config.voters.iter());
-        // A voter that is a peer is listed once, at the address at which it was heard.
-        let other_voters = voters.filter_map(|(_, name)| {
-            let key = name.key();
-            let record = self.membership.members.record(key)?;
-            let is_other = key != self.cx.key && peers.get(key).is_none();
-            is_other.then_some(record.addr)
-        });
-        peers
-            .iter()
-            .map(|peer| peer.addr)
-            .chain(other_voters)
-            .filter(|addr| !addr.ip().is_unspecified())
-    }
-
     /// Handles a notice that did not come in a datagram, such as that about this node's previous
     /// process. If that was a voter with a [store](crate::store), no takeover has to wait a grace
     /// period for it.
     #[cfg_attr(feature = "internals", visibility::make(pub))]
-    pub(crate) fn handle_exit(&mut self, now: Now, notice: &ExitNotice) {
+    pub(in crate::core) fn handle_exit(&mut self, now: Now, notice: &ExitNotice) {
         self.advance(now);
         if !self.is_stopped() {
             let (voting, env) = self.voting_and_surroundings();

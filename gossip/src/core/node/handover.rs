@@ -19,15 +19,15 @@ use crate::core::types::time::Now;
 /// numbers and ballots.
 #[derive(Debug, Serialize, Deserialize)]
 pub struct Handover {
-    identity: Identity,
-    record_version: Version,
-    opinions_version: Option<Version>,
-    heartbeat_seq: u64,
-    broadcast_seq: u32,
+    pub(super) identity: Identity,
+    pub(super) record_version: Version,
+    pub(super) opinions_version: Option<Version>,
+    pub(super) heartbeat_seq: u64,
+    pub(super) broadcast_seq: u32,
     /// The latest change number of key/value state and the version of the node's own, if it had
     /// any. The keys are not handed over.
-    state: Option<(u64, u64)>,
-    quorum: QuorumHandover,
+    pub(super) state: Option<(u64, u64)>,
+    pub(super) quorum: QuorumHandover,
 }
 
 impl Handover {
@@ -50,25 +50,6 @@ impl Handover {
 
 /// Handing over.
 impl Node {
-    /// The state for [`take_over`](Self::take_over). `None` unless this node holds a lease: only
-    /// then does a restart lose anything.
-    ///
-    /// **If you use the result, send nothing more from this node.** Finish the write that is under
-    /// way, if any, and drop the node.
-    #[cfg_attr(feature = "internals", visibility::make(pub))]
-    pub(crate) fn handover(&mut self, now: Now) -> Option<Handover> {
-        self.advance(now);
-        Some(Handover {
-            quorum: self.voting.handover()?,
-            identity: self.cx.identity.clone(),
-            record_version: self.record().version,
-            opinions_version: self.membership.own_opinions().map(|opinions| opinions.version),
-            heartbeat_seq: self.detection.schedule.seq(),
-            broadcast_seq: self.broadcasts.next_number(),
-            state: self.state.replicator.as_ref().map(|state| state.counters()),
-        })
-    }
-
     /// Creates a node that continues the incarnation of another, and holds its leases until its
     /// vouchers run out or are renewed.
     ///
@@ -76,7 +57,11 @@ impl Node {
     /// [identity](Handover::identity), abandons the cluster, or has storage that the node [cannot
     /// continue from](Handover::continues_from). Then start a new incarnation.
     #[cfg_attr(feature = "internals", visibility::make(pub))]
-    pub(crate) fn take_over(now: Now, mut setup: Setup, handover: Handover) -> Option<Self> {
+    pub(in crate::core) fn take_over(
+        now: Now,
+        mut setup: Setup,
+        handover: Handover,
+    ) -> Option<Self> {
         if setup.identity != handover.identity
             || setup.config.abandoned == Some(handover.quorum.view.cluster_id)
             || !handover.continues_from(setup.durable.view.as_deref())

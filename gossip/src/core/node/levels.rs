@@ -26,24 +26,8 @@ impl Node {
         names.filter_map(|id| Some((id.clone(), self.suspicion_level(id, now)?))).collect()
     }
 
-    /// The levels that get a metric, sorted by name.
-    pub(crate) fn monitored_levels(&self, now: Duration) -> impl Iterator<Item = (&NodeId, f64)> {
-        let names = self.health.monitored(&self.evidence_reader());
-        names.into_iter().filter_map(move |id| Some((id, self.suspicion_level(id, now)?.value)))
-    }
-
     /// The latest time up to `now` that is known to be no local pause.
     fn awake_until(&self, now: Duration) -> Duration {
         now.min(self.cx.timers.next().unwrap_or_default()).max(self.cx.now.boot)
-    }
-
-    /// Whether a name without a level may still get one, because this process has only just
-    /// started.
-    #[cfg(feature = "tokio")]
-    pub(crate) fn awaits_level(&self, id: &NodeId) -> bool {
-        let has_tombstone = self.view().is_some_and(|view| view.tombstones.get(id).is_some());
-        self.health.is_joining(self.cx.now.boot)
-            && *id != self.cx.identity.id
-            && (has_tombstone || !self.is_ready())
     }
 }

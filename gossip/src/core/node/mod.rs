@@ -6,6 +6,7 @@ mod budget_tick;
 mod commands;
 mod datagrams;
 mod deferred_reads;
+pub(crate) mod driver_api;
 mod end_of_incarnation;
 mod exclusion;
 mod exits;
@@ -15,8 +16,6 @@ mod heartbeats;
 pub(crate) mod holder;
 mod incoming;
 mod join_and_leave;
-#[cfg(feature = "tokio")]
-mod joining;
 mod levels;
 mod mass_failure;
 pub(crate) mod member;
@@ -36,8 +35,6 @@ mod voting;
 use std::net::SocketAddr;
 use std::time::Duration;
 
-#[cfg(feature = "tokio")]
-pub(crate) use self::joining::JoinReply;
 use self::state::Replication;
 use super::consensus::quorum::Durable;
 use super::context::Context;
@@ -55,8 +52,6 @@ use crate::core::failure_detection::probing::Prober;
 use crate::core::failure_detection::probing::name_conflict::NameProbes;
 use crate::core::failure_detection::reachability::ReachabilityTracker;
 use crate::core::lifecycle::Lifecycle;
-#[cfg(feature = "tokio")]
-pub(crate) use crate::core::lifecycle::own_address::Claim;
 use crate::core::lifecycle::own_address::OwnAddress;
 use crate::core::lifecycle::seeds::Seeds;
 use crate::core::membership::Membership;

@@ -8,19 +8,17 @@ use std::time::Duration;
 use super::Node;
 use super::member::{Candidate, Link, Member};
 use crate::config::Config;
-use crate::core::clocks::{Clock, MemberClock};
+use crate::core::clocks::MemberClock;
 use crate::core::consensus::quorum::{Quorum, QuorumStatus};
 use crate::core::events::counters::Counters;
 use crate::core::events::event::Verdict;
 use crate::core::events::voter_health::VoterHealth;
 use crate::core::failure_detection::health::Assessment;
 use crate::core::failure_detection::heartbeats::DetectorReading;
-use crate::core::lifecycle::{End, Rejoin};
+use crate::core::lifecycle::End;
 use crate::core::membership::slot::Slot;
 use crate::core::types::exclusion::Exclusion;
 use crate::core::types::health::Health;
-#[cfg(feature = "tokio")]
-use crate::core::types::identity::Incarnation;
 use crate::core::types::identity::{Identity, Key, NodeId};
 use crate::core::types::opinion::{Opinion, Suspicion};
 use crate::core::types::record::Record;
@@ -36,12 +34,6 @@ impl Node {
     /// The settings of this node.
     pub fn config(&self) -> &Config {
         &self.cx.config
-    }
-
-    /// The highest φ of any neighbour.
-    pub(crate) fn phi_max(&self, now: Duration) -> f64 {
-        let neighbours = self.detection.peers().neighbours();
-        neighbours.map(|peer| peer.silence.detector.phi(now)).fold(0.0, f64::max)
     }
 
     /// This node's own record.
@@ -80,28 +72,13 @@ impl Node {
     }
 
     /// All members, each with the health rule's decision on whether to route to it.
-    pub(crate) fn pool_candidates(&self) -> impl Iterator<Item = Candidate> {
+    pub(in crate::core) fn pool_candidates(&self) -> impl Iterator<Item = Candidate> {
         self.assessed_candidates().map(|(candidate, ..)| candidate)
     }
 
-    /// The members that a new default pool would have, without the cost of placing its keys.
-    #[cfg(feature = "tokio")]
-    pub(crate) fn members_of_default_pool(&self) -> Vec<Member> {
-        use crate::core::pool::{Filter, HOLD_DEFAULT, exclusion_test};
-
-        let filter = Filter::default();
-        let added = self
-            .assessed_candidates()
-            .filter(|(it, ..)| it.may_be_added() && filter.matches(&it.record.metadata));
-        let mut members =
-            Vec::from_iter(added.map(|(_, key, slot, found)| self.member_of(key, slot, found)));
-        let metadata = Vec::from_iter(members.iter().map(|it| &it.record.metadata));
-        let exclusion = exclusion_test(&metadata, HOLD_DEFAULT);
-        members.retain(|it| exclusion(&it.record.metadata).is_none());
-        members
-    }
-
-    fn assessed_candidates(&self) -> impl Iterator<Item = (Candidate, Key, &Slot, Assessment)> {
+    pub(super) fn assessed_candidates(
+        &self,
+    ) -> impl Iterator<Item = (Candidate, Key, &Slot, Assessment)> {
         let reader = self.evidence_reader();
         self.membership.members.iter_listed().map(move |(key, slot)| {
             let found = self.health.assess(&reader, key, slot);
@@ -137,7 +114,7 @@ impl Node {
             && exclusions.get_or_init(|| self.exclusions()).contains_key(&slot.record.identity.id)
     }
 
-    fn member_of(&self, key: Key, slot: &Slot, assessment: Assessment) -> Member {
+    pub(super) fn member_of(&self, key: Key, slot: &Slot, assessment: Assessment) -> Member {
         let peer = self.detection.neighbour(key).filter(|peer| peer.is_heard());
         Member {
             record: slot.record.clone(),
@@ -148,28 +125,14 @@ impl Node {
         }
     }
 
-    /// How many credible observers suspect this node.
-    pub(crate) fn own_accusers(&self) -> usize {
-        let known = self.known_cluster();
-        let counts = known.members().suspicion_counts(|observer| known.is_credible(observer));
-        counts.get(&self.cx.key).copied().unwrap_or_default()
-    }
-
     /// The total of this incarnation's pauses that lasted for at least an interval.
-    pub(crate) fn long_pauses(&self) -> Duration {
+    pub(in crate::core) fn long_pauses(&self) -> Duration {
         self.detection.local_health.long_pauses()
     }
 
     /// The members whose processes are known to have ended.
-    pub(crate) fn ended_members(&self) -> BTreeSet<Key> {
+    pub(in crate::core) fn ended_members(&self) -> BTreeSet<Key> {
         self.known_cluster().ended()
-    }
-
-    /// The number of [`members`](Self::members).
-    #[cfg(feature = "tokio")]
-    pub(crate) fn listed_count(&self) -> usize {
-        let members = &self.membership.members;
-        members.len() + members.unreachable().len()
     }
 
     /// Every observer's opinion of a node, sorted by observer. Empty if it is not a member. The
@@ -293,30 +256,16 @@ impl Node {
         counters
     }
 
-    /// Lets the driver count what happens to datagrams outside the core.
-    #[cfg(feature = "tokio")]
-    pub(crate) fn counters_mut(&mut self) -> &mut Counters {
-        &mut self.cx.counters
-    }
-
     /// Makes a new node continue the counters of this process's previous incarnation.
     /// [`rejoin`](Self::rejoin) includes this.
     #[cfg_attr(feature = "internals", visibility::make(pub))]
-    pub(crate) fn inherit_counters(&mut self, earlier: Counters) {
+    pub(in crate::core) fn inherit_counters(&mut self, earlier: Counters) {
         self.cx.counters = earlier;
     }
 
     /// The verdict on a member, or on a former member.
     pub fn verdict(&self, id: &NodeId) -> Verdict {
         self.voting.verdict(&self.membership, id)
-    }
-
-    /// Whether this incarnation of a member, or a later one, is known to have left.
-    #[cfg(feature = "tokio")]
-    pub(crate) fn has_left(&self, id: &NodeId, incarnation: Incarnation) -> bool {
-        let is_decided = matches!(self.verdict(id), Verdict::Left { .. })
-            && self.view().is_some_and(|view| view.has_tombstone(id, incarnation));
-        is_decided || self.membership.members.leave_record(id.key()).is_some()
     }
 
     /// Whether this node has caught up with another node's member list, or has no seeds and so is
@@ -335,13 +284,6 @@ impl Node {
         self.lifecycle.end()
     }
 
-    /// This node's estimate of the cluster time. The result stays usable for a while without
-    /// another call.
-    #[cfg_attr(feature = "internals", visibility::make(pub))]
-    pub(crate) fn clock(&self) -> Clock {
-        self.clocks.clock(&self.cx, &self.detection, self.view())
-    }
-
     /// The wall clocks of all neighbours that this node knows.
     pub fn member_clocks(&self, now: Now) -> Vec<MemberClock> {
         self.clocks.neighbours(&self.cx, (&self.membership, &self.detection), self.view(), now)
@@ -357,7 +299,7 @@ impl Node {
     /// Whether other nodes hear this one: it is in quorum or, if it needs no vouchers, its
     /// neighbours have acknowledged its heartbeats for some time.
     #[cfg_attr(feature = "internals", visibility::make(pub))]
-    pub(crate) fn is_well(&self) -> bool {
+    pub(in crate::core) fn is_well(&self) -> bool {
         match self.voting.quorum_status() {
             QuorumStatus::InQuorum => true,
             // In a full mesh the voters observe and vouch for every node, so only they count.
@@ -366,13 +308,6 @@ impl Node {
             }
             _ => false,
         }
-    }
-
-    /// Why this incarnation has ended and the node must rejoin, if so. `None` while leaving or
-    /// stopped, when refusals are expected. [`poll_rejoin`](Self::poll_rejoin) says when to rejoin.
-    #[cfg_attr(feature = "internals", visibility::make(pub))]
-    pub(crate) fn must_rejoin(&self) -> Option<Rejoin> {
-        self.lifecycle.must_rejoin(&self.cx.identity, self.view(), self.voting.quorum_status())
     }
 
     /// Whether this node's storage was rolled back: other nodes have seen a later state of it. If
@@ -400,7 +335,7 @@ impl Node {
 
     /// Read access to this node's quorum state.
     #[cfg_attr(feature = "internals", visibility::make(pub))]
-    pub(crate) fn quorum(&self) -> &Quorum {
+    pub(in crate::core) fn quorum(&self) -> &Quorum {
         self.voting.quorum()
     }
 }

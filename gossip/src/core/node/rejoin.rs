@@ -61,12 +61,6 @@ impl Node {
         }
     }
 
-    /// Whether this evicted incarnation has found that it is cut off from running voters.
-    #[cfg(feature = "tokio")]
-    pub(crate) fn was_cut_off(&self) -> bool {
-        self.lifecycle.rejoin.was_cut_off()
-    }
-
     /// When the backoff ends, on the `boot` clock, if [`poll_rejoin`](Self::poll_rejoin) has
     /// started one. [`poll_timeout`](Self::poll_timeout) includes it.
     pub fn rejoin_due(&self) -> Option<Duration> {

@@ -31,7 +31,7 @@ pub(super) struct Replication {
     pub(super) catch_up: CatchUp,
     /// Whether the member list is complete enough to catch up, if the driver knows better than the
     /// node's readiness.
-    may_catch_up: Option<bool>,
+    pub(super) may_catch_up: Option<bool>,
     /// How far the latest flush has come.
     pub(super) flushed: Flushed,
     /// Whether a rejoin has cost this process its peers.
@@ -165,12 +165,6 @@ impl Node {
         self.state.catch_up.rounds().is_none()
     }
 
-    /// Overrides when the node begins to catch up, which is otherwise when it is ready.
-    #[cfg(feature = "tokio")]
-    pub(crate) fn set_may_catch_up(&mut self, may_catch_up: Option<bool>) {
-        self.state.may_catch_up = may_catch_up;
-    }
-
     /// Sets the key for the cookies with which the node checks a neighbour's address before it
     /// sends state there. Pass random numbers from the operating system, right after
     /// [`new`](Self::new). Without this call and without encryption, a sender that forges its
@@ -183,7 +177,7 @@ impl Node {
     /// most half as many pieces of state at a time. Without this call it assumes the default of
     /// Linux, about a hundred.
     #[cfg_attr(feature = "internals", visibility::make(pub))]
-    pub(crate) fn set_receive_capacity(&mut self, datagrams: usize) {
+    pub(in crate::core) fn set_receive_capacity(&mut self, datagrams: usize) {
         self.state.receive_capacity = Some(datagrams);
         if let Some(replicator) = &mut self.state.replicator {
             replicator.set_receive_capacity(datagrams);
@@ -194,7 +188,7 @@ impl Node {
     /// sent again. Call it right after [`new`](Self::new). It does nothing but drop that state if
     /// `previous` has another name or boot id. [`rejoin`](Self::rejoin) includes this.
     #[cfg_attr(feature = "internals", visibility::make(pub))]
-    pub(crate) fn inherit_state(&mut self, previous: &mut Self) {
+    pub(in crate::core) fn inherit_state(&mut self, previous: &mut Self) {
         let had_peers = previous.has_or_has_lost_peers();
         self.state = std::mem::take(&mut previous.state);
         self.state.has_lost_peers_in_rejoin = had_peers;

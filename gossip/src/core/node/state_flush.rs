@@ -34,15 +34,9 @@ impl Node {
     /// confirmed, and at least one. The [only member](FlushOutcome::OnlyMember) of a cluster needs
     /// no confirmation. It changes only during a [flush](Self::flush_state).
     #[cfg_attr(feature = "internals", visibility::make(pub))]
-    pub(crate) fn flushed_state_version(&self) -> u64 {
+    pub(in crate::core) fn flushed_state_version(&self) -> u64 {
         let Flushed { version, outcome } = self.state.flushed;
         if outcome == FlushOutcome::PeersLost { 0 } else { version }
-    }
-
-    /// How far the latest flush has come.
-    #[cfg(feature = "tokio")]
-    pub(crate) fn flushed(&self) -> Flushed {
-        self.state.flushed
     }
 
     /// Whether this node has ever written.

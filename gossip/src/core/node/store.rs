@@ -1,9 +1,6 @@
 //! A node whose views are decided in an external store: the driver's calls, and joining through the
 //! addresses in the store.
 
-#[cfg(feature = "tokio")]
-use std::time::Duration;
-
 use super::{Node, Setup};
 use crate::core::types::store::{StoreReply, StoreRequest, StoreStatus};
 use crate::core::types::time::Now;
@@ -55,13 +52,6 @@ impl Node {
         // leave.
         self.voting.release_all();
         self.lifecycle.stop(&mut self.cx, end);
-    }
-
-    /// Takes a reading of the wall clock that is too imprecise for [`Now`]. It is good enough for
-    /// the epoch of a takeover (K4).
-    #[cfg(feature = "tokio")]
-    pub(crate) fn note_wall_clock(&mut self, wall: Option<Duration>, boot: Duration) {
-        self.voting.note_wall_clock(wall, boot);
     }
 
     /// What this node knows about its store. `None` if it has none.

@@ -17,6 +17,9 @@ use crate::core::types::identity::{Identity, Key};
 const ABSENT_VOTER_INTERVALS: u64 = 5;
 
 impl Node {
+    /// Applies a view that has been stored. The verdicts are reported first, while the members that
+    /// they concern are still listed. The view is sent on after those have been removed, so that
+    /// only the survivors get it, and its event follows those of its effects.
     pub(super) fn on_adopted(
         &mut self,
         view: &Arc<View>,

@@ -3,10 +3,10 @@
 use std::time::Duration;
 
 use super::Node;
-use crate::core::consensus::quorum::{Durable, Subject};
+use super::driver_api::Standing;
+use crate::core::consensus::quorum::Durable;
 use crate::core::events::event::Refusal;
 use crate::core::types::time::Now;
-use crate::core::voting::status::currency::VoterContact;
 use crate::core::voting::{Effect, LeaveStep, Surroundings, Voting};
 
 impl Node {
@@ -42,33 +42,16 @@ impl Node {
     /// News of the voters counts only once this node has the views that were announced with it,
     /// unless its disk hangs or its release is outdated.
     pub fn is_cut_off(&self, now: Duration) -> bool {
-        self.voter_contact().is_cut_off(now, self.voting.quorum_status())
+        let Standing { contact, quorum_status, .. } = self.standing();
+        contact.is_cut_off(now, quorum_status)
     }
 
     /// Whether this node has the views that the voters had decided when it last had news of them,
     /// and is not [cut off](Self::is_cut_off). Only then is a lease that its view lacks free. It is
     /// also true if the node knows of no voters.
     pub fn has_current_view(&self, now: Duration) -> bool {
-        self.voter_contact().has_current_view(now, self.voting.quorum_status())
-    }
-
-    pub(crate) fn voter_contact(&self) -> VoterContact {
-        self.voting.voter_contact(&self.cx, &self.membership)
-    }
-
-    /// Whether there are voters, and they can be asked for a verdict on this incarnation.
-    #[cfg_attr(feature = "internals", visibility::make(pub))]
-    pub(crate) fn can_request_verdict(&self, subject: &Subject) -> bool {
-        self.voting.can_request_verdict(subject)
-    }
-
-    /// Asks the voters for a verdict on an incarnation whose name they may not list. The request may
-    /// be lost, so repeat it until the view has a tombstone.
-    #[cfg_attr(feature = "internals", visibility::make(pub))]
-    pub(crate) fn request_verdict(&mut self, now: Now, subject: &Subject) {
-        if self.begin_command(now).is_ok() {
-            self.with_voting(|voting, env| voting.request_verdict(env, subject));
-        }
+        let Standing { contact, quorum_status, .. } = self.standing();
+        contact.has_current_view(now, quorum_status)
     }
 
     /// Runs voting when its timer is due, or an opinion has changed.

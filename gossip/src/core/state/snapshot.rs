@@ -56,7 +56,6 @@ pub(super) struct Behind {
 pub struct MemberState {
     pub(super) table: Table,
     /// The process that wrote it.
-    #[cfg_attr(not(feature = "tokio"), allow(dead_code, reason = "only pools read it"))]
     pub(super) run: u64,
     pub(super) version: u64,
     pub(super) status: Status,
@@ -174,7 +173,6 @@ impl Snapshot {
     }
 
     /// The state of these processes alone.
-    #[cfg(feature = "tokio")]
     pub(crate) fn written_by<'a>(&self, processes: impl Iterator<Item = &'a Identity>) -> Self {
         let states = processes.filter_map(|identity| {
             let state = self.of(&identity.id).filter(|state| state.run == run_of(identity))?;

@@ -1,5 +1,6 @@
 //! Plain data types that all modules of a node share.
 
+pub(crate) mod ending;
 pub(crate) mod exclusion;
 pub(crate) mod exit_notice;
 pub(crate) mod health;

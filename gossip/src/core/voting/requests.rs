@@ -22,7 +22,6 @@ impl Voting {
         self.quorum.release(lease)
     }
 
-    #[cfg(feature = "tokio")]
     pub(crate) fn abandon(&mut self, lease: &NodeId) {
         self.quorum.abandon(lease);
     }

@@ -81,7 +81,6 @@ impl Voting {
         Some((store.addrs(), store.lacks_voters()))
     }
 
-    #[cfg(feature = "tokio")]
     pub(crate) fn note_wall_clock(&mut self, wall: Option<Duration>, boot: Duration) {
         if let Some(store) = self.quorum.store_mut() {
             store.note_wall_clock(wall, boot);

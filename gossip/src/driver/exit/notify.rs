@@ -11,7 +11,7 @@ use std::time::Duration;
 use super::file_system::is_remote;
 use super::format::{Contents, EXTENSION, Place};
 use crate::codec::limits::DATAGRAM_MAX;
-use crate::core::crypto::Sealer;
+use crate::core::driver_api::Sealer;
 use crate::driver::error::KeyFileError;
 use crate::driver::key_file::KeyFile;
 use crate::input_error::shown_as_messages;

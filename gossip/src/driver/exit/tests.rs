@@ -11,7 +11,7 @@ use std::time::{Duration, SystemTime};
 use super::format::{Contents, Place, file_name};
 use super::notify::{NotifyError, Outcome, files, notify};
 use super::writer::{ENDED_MAX, ExitFiles, ExitSetup};
-use crate::core::types::identity::{BootId, StorageId};
+use crate::member::{BootId, StorageId};
 use crate::wire::ExitNotice;
 use crate::{Identity, Incarnation, NodeId};
 

@@ -297,7 +297,7 @@ impl ExitUpdates {
 
     /// Allocates nothing unless something has changed.
     pub(crate) fn update(&mut self, core: &Core, now: Duration) {
-        let length = core.quorum().view().map_or(Duration::ZERO, |view| view.lease_length.get());
+        let length = core.view().map_or(Duration::ZERO, |view| view.lease_length.get());
         let compares = now >= self.due;
         if compares {
             self.due = now + Self::COMPARE_INTERVAL;

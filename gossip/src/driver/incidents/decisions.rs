@@ -7,7 +7,7 @@ use std::time::Duration;
 use tracing::Level;
 
 use super::lines::{Kind, Lines, Subject};
-use crate::core::types::view::View;
+use crate::core::driver_api::View;
 use crate::{Event, NodeId};
 
 #[derive(Debug, Default)]

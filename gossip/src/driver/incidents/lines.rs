@@ -6,7 +6,7 @@ use std::time::Duration;
 use tracing::Level;
 
 use super::quota::Quota;
-use crate::core::types::view::LeaseName;
+use crate::core::driver_api::LeaseName;
 use crate::{Incarnation, NodeId, log};
 
 const TARGET: &str = "gossip::incidents";

@@ -18,9 +18,9 @@ use self::decisions::Decisions;
 use self::lines::{Kind, Lines, Subject};
 use self::problems::{Circumstances, log_problem, name_of_problem};
 use crate::core::Node as Core;
-use crate::core::types::opinion::{Opinion, SuspicionReason};
-use crate::core::types::quorum_status::{LeaseState, QuorumStatus};
-use crate::core::types::view::{Epoch, LeaseName};
+use crate::core::driver_api::{
+    Epoch, LeaseName, LeaseState, Opinion, QuorumStatus, SuspicionReason,
+};
 use crate::{Event, NodeId, Verdict, log};
 
 #[derive(Debug, Default)]
@@ -45,9 +45,9 @@ pub(super) struct IncidentLog {
 impl IncidentLog {
     /// A log for a new core, which may have inherited leases from the previous process.
     pub(super) fn new(core: &Core) -> Self {
-        let leases = core.quorum().leases().map(|(lease, _)| lease);
+        let leases = core.own_leases().map(|(lease, _)| lease);
         let mut log = Self::default();
-        log.held.extend(leases.filter(|lease| core.quorum().holds(lease).is_some()).cloned());
+        log.held.extend(leases.filter(|lease| core.held_lease(lease).is_some()).cloned());
         log
     }
 
@@ -58,7 +58,7 @@ impl IncidentLog {
             let event = event.clone();
             log::defer(move || tracing::debug!(?event, "gossip.event"));
         }
-        self.first_epoch = self.first_epoch.or(core.quorum().view().map(|view| view.epoch));
+        self.first_epoch = self.first_epoch.or(core.view().map(|view| view.epoch));
         let reason = match event {
             Event::SuspicionReason { reason, .. } => *reason,
             _ => SuspicionReason::Silence,
@@ -192,7 +192,7 @@ impl IncidentLog {
             Event::Ready => {
                 self.is_ready = true;
                 // Without another member, it may yet wait for one, or serve alone.
-                if !core.has_caught_up() {
+                if !core.join_progress().has_caught_up {
                     return;
                 }
                 (Level::INFO, "this node has joined, and knows the cluster")
@@ -214,8 +214,7 @@ impl IncidentLog {
             }
             Event::ProcessPaused { length } => {
                 // A shorter pause costs no lease.
-                let is_long =
-                    core.quorum().view().is_some_and(|view| 2 * length >= view.lease_length());
+                let is_long = core.view().is_some_and(|view| 2 * length >= view.lease_length());
                 let level = if is_long || length >= core.config().silence_max {
                     Level::WARN
                 } else {
@@ -262,7 +261,7 @@ impl IncidentLog {
         now: Duration,
     ) {
         let Some(lease) = subject.lease else { return };
-        let is_evicted = core.quorum().quorum_status() == QuorumStatus::Evicted;
+        let is_evicted = core.standing().quorum_status == QuorumStatus::Evicted;
         let (level, kind, remark) = match state {
             LeaseState::Granted => (Level::INFO, Kind::Leases, " to this node"),
             LeaseState::Released => (Level::INFO, Kind::Leases, " by this node"),

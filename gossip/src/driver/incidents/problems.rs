@@ -3,7 +3,7 @@
 use tracing::{error, warn};
 
 use crate::core::Node as Core;
-use crate::core::events::voter_health::VoterCondition;
+use crate::core::driver_api::VoterCondition;
 use crate::output::{advice, routine_event};
 use crate::{Event, NodeId};
 
@@ -34,7 +34,7 @@ impl Circumstances {
         let lost = Vec::from_iter(lost.map(|(name, _)| name));
         let has_restarted = |name: &NodeId| {
             let process = members().find(|it| it.id == *name);
-            let view = core.quorum().view();
+            let view = core.view();
             process.zip(view).is_some_and(|(it, view)| !view.voter_config.vouches(&it.storage))
         };
         let have_restarted = !lost.is_empty() && lost.iter().all(has_restarted);

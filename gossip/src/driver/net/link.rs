@@ -8,7 +8,7 @@ use std::time::Instant;
 
 use super::batch::Batch;
 use super::heartbeat_filter::Queue;
-use crate::core::events::counters::Counters;
+use crate::core::driver_api::Counters;
 
 /// Sends and receives datagrams. The defaults are for a link with one queue, and without ICMP or
 /// emulated faults.

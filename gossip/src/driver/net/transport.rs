@@ -11,7 +11,7 @@ use super::batch::{Batch, Buffer};
 use super::heartbeat_filter::Queue;
 use super::link::Link;
 use crate::codec::limits::DATAGRAM_MAX;
-use crate::core::events::counters::Counters;
+use crate::core::driver_api::Counters;
 use crate::log;
 
 /// Carries a node's datagrams, in place of its UDP socket. See the [module](crate::transport).

@@ -14,7 +14,7 @@ use super::link::Link;
 use super::sent_log::SentLog;
 use super::throttle::{Sender, Throttle};
 use super::udp::Udp;
-use crate::core::events::counters::Counters;
+use crate::core::driver_api::Counters;
 use crate::log;
 
 /// The minimum time between warnings about unsent datagrams. Less would fill the log during an

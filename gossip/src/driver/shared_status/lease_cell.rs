@@ -7,7 +7,7 @@ use std::time::Duration;
 use tokio::sync::Notify;
 
 use super::{EndCause, Published, SharedStatus};
-use crate::core::types::view::{ClusterId, Epoch, LeaseName};
+use crate::core::driver_api::{ClusterId, Epoch, LeaseName};
 
 /// What the task and the owner of one granted lease share.
 #[derive(Debug)]

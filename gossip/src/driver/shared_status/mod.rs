@@ -19,11 +19,8 @@ pub use self::end_cause::EndCause;
 pub(crate) use self::lease_cell::LeaseCell;
 use super::clock::Clocks;
 use super::state_feed::StateFeed;
-use crate::core::clocks::Clock;
-use crate::core::consensus::quorum::{Moment, StorageState};
-use crate::core::types::quorum_status::QuorumStatus;
-use crate::core::types::time::Now;
-use crate::core::voting::status::currency::VoterContact;
+use crate::core::Now;
+use crate::core::driver_api::{Clock, Moment, QuorumStatus, StorageState, VoterContact};
 
 /// The shared state; one per node.
 #[derive(Debug)]
@@ -188,7 +185,7 @@ mod tests {
     use std::sync::Arc;
 
     use super::*;
-    use crate::core::types::view::{ClusterId, Epoch, LeaseName};
+    use crate::lease::{ClusterId, Epoch, LeaseName};
 
     fn status(until: Duration) -> (Arc<SharedStatus>, LeaseCell) {
         let status = Arc::new(SharedStatus::new(None, Clocks::start()));

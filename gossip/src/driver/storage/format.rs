@@ -24,10 +24,9 @@ use serde::{Deserialize, Serialize};
 
 use super::StateFile;
 use crate::NodeId;
-use crate::core::consensus::paxos::{Acceptor, Ballot};
-use crate::core::consensus::quorum::Durable;
-use crate::core::types::identity::StorageId;
-use crate::core::types::view::{Delta, InitialVoters, LeaseLength, Setting, View};
+use crate::core::driver_api::{
+    Acceptor, Ballot, Delta, Durable, InitialVoters, LeaseLength, Setting, StorageId, View,
+};
 use crate::driver::error::StorageError;
 use crate::wire::{self, Minor};
 

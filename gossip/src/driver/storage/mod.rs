@@ -13,9 +13,7 @@ use std::path::{Path, PathBuf};
 
 use self::directory::{Directory, STATE};
 use self::format::{parse, serialize};
-use crate::core::consensus::quorum::Durable;
-use crate::core::types::identity::StorageId;
-use crate::core::types::view::ClusterId;
+use crate::core::driver_api::{ClusterId, Durable, StorageId};
 use crate::driver::error::StorageError;
 use crate::driver::platform::Platform;
 use crate::{Incarnation, NodeId};

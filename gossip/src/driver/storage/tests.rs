@@ -7,9 +7,7 @@ use std::fs;
 use super::directory::*;
 use super::*;
 use crate::Identity;
-use crate::core::consensus::quorum::{
-    ClusterId, Delta, InitialVoters, LeaseLength, Setting, View, Voters,
-};
+use crate::core::quorum::{ClusterId, Delta, InitialVoters, LeaseLength, Setting, View, Voters};
 use crate::core::register::{Acceptor, Ballot, Round};
 use crate::wire::{self, Minor};
 
@@ -38,7 +36,7 @@ fn promised() -> Durable {
         id: id("n1"),
         storage: StorageId([1; 16]),
         incarnation: Incarnation::FIRST,
-        boot: crate::core::types::identity::BootId([8; 16]),
+        boot: crate::member::BootId([8; 16]),
     };
     let view = first.after(&Delta::Acquire { lease: id("db"), owner, request: 1 }).expect("free");
     let ballot = Ballot {

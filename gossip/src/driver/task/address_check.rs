@@ -11,9 +11,8 @@ use std::time::Duration;
 
 use super::network::Network;
 use super::temporary_port::{Outcome, TemporaryPort};
-use crate::core::Node as Core;
-use crate::core::node::Claim;
-use crate::core::types::time::Now;
+use crate::core::driver_api::Claim;
+use crate::core::{Node as Core, Now};
 
 #[derive(Debug)]
 pub(super) struct AddressCheck {
@@ -36,8 +35,6 @@ impl AddressCheck {
         network: &mut Network,
         clock: impl FnOnce() -> Now,
     ) {
-        // Each incarnation has a new core.
-        core.defer_address_claims();
         if self.running.is_some() {
             return;
         }

@@ -48,7 +48,7 @@ impl Task {
         let now = self.clocks.now();
         let origin = self.clocks.origin()?;
         let core = self.core.handover(now)?;
-        let until = self.core.quorum().lease_until();
+        let until = self.core.standing().lease_until;
         Some(Handover(Box::new(Parts {
             cluster: self.core.config().cluster().to_owned(),
             core,

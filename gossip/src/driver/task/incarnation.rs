@@ -3,7 +3,7 @@
 use super::Task;
 use crate::Incarnation;
 use crate::core::RejoinSetup;
-use crate::core::types::identity::StorageId;
+use crate::core::driver_api::StorageId;
 use crate::driver::error::StopReason;
 use crate::driver::shared_status::EndCause;
 use crate::log;
@@ -13,7 +13,7 @@ impl Task {
     pub(super) async fn rejoin_if_due(&mut self) -> Result<(), StopReason> {
         let now = self.clocks.boot();
         let was_backing_off = self.core.rejoin_due().is_some();
-        let was_cut_off = self.core.was_cut_off();
+        let was_cut_off = self.core.join_progress().was_cut_off;
         if let Some(rejoin) = self.core.poll_rejoin(now) {
             return self.start_incarnation(rejoin.highest).await;
         }
@@ -24,7 +24,7 @@ impl Task {
                 move || tracing::warn!(wait = ?due.saturating_sub(now), advice, "gossip.comes_back_later"),
             );
         }
-        if !was_cut_off && self.core.was_cut_off() {
+        if !was_cut_off && self.core.join_progress().was_cut_off {
             let advice = "the voters are running, but this node reaches too few of them, or too \
                           few members: it rejoins when the firewalls or routes are repaired";
             log::defer(move || tracing::warn!(advice, "gossip.cut_off"));

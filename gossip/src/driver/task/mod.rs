@@ -124,9 +124,7 @@ impl Task {
         // After any other end, the files stay as they are, so that the exit of the process is still
         // reported. So they do if the store has not recorded that this voter has retired, because
         // the next process can then do that in its place (K9).
-        let quorum = self.core.quorum();
-        let keeps_vote = quorum.store().is_some() && !quorum.has_retired();
-        if keeps_vote || !matches!(reason, StopReason::Left { .. }) {
+        if self.core.standing().may_vote_in_store || !matches!(reason, StopReason::Left { .. }) {
             self.exit_files = None;
         }
         let Self {
@@ -226,7 +224,7 @@ impl Task {
         }
         self.readiness.handle_timeout(&mut self.core, now);
         self.writer.handle_timeout(&mut self.core, now);
-        self.lease_length.check(&self.core, now.boot);
+        self.lease_length.check(&self.core);
         self.initial_voters.check(&self.core, &mut self.incidents, now.boot);
         self.incidents.handle_timeout(now.boot);
         self.exclusions.update(&self.core, now.boot);

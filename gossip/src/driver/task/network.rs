@@ -9,9 +9,8 @@ use std::time::{Duration, Instant};
 use crate::Event;
 use crate::Identity;
 use crate::codec::limits::DATAGRAM_MAX;
-use crate::core::Node as Core;
-use crate::core::crypto::Counts;
-use crate::core::types::time::Now;
+use crate::core::driver_api::{Counts, Urgency};
+use crate::core::{Node as Core, Now};
 use crate::driver::clock::Clocks;
 use crate::driver::command::KeyRequest;
 use crate::driver::encryption::{self, Encryption};
@@ -141,7 +140,7 @@ impl Network {
 
     /// Decides whether heartbeats wake the task, or stay queued until something else does.
     pub(super) fn update_wakeups(&mut self, core: &Core, now: Duration) {
-        let can_wait = self.link.can_defer() && core.heartbeats_can_wait(now);
+        let can_wait = self.link.can_defer() && core.urgency(now) != Urgency::Prompt;
         let may_defer = self.wakeups.may_defer(now, can_wait);
         if let Err(error) = self.link.set_watched(!may_defer) {
             // The OS cannot register the socket now. Until the next attempt, it is enough to read
@@ -167,7 +166,7 @@ impl Network {
             self.receive_from(Queue::Heartbeats, None, core, clocks, report)?;
         // An idle node awaits no reply, so it saves the system call. A datagram that has only just
         // arrived wakes the task again.
-        if !(core.is_idle(began) && self.link.has_only_heartbeats()) {
+        if core.urgency(began) != Urgency::Idle || !self.link.has_only_heartbeats() {
             // A queue that also holds the heartbeats has no time limit, because all of them must be
             // read before timers fire.
             let until = self.link.has_heartbeat_queue().then_some(began + RECEIVE_TIME_MAX);

@@ -3,8 +3,7 @@
 use super::Task;
 use crate::Event;
 use crate::core::End;
-use crate::core::events::event::Refusal;
-use crate::core::types::quorum_status::LeaseState;
+use crate::core::driver_api::{LeaseState, Refusal};
 use crate::driver::error::StopReason;
 use crate::log;
 
@@ -57,7 +56,7 @@ impl Task {
         self.no_voters.check(&self.core, || self.clocks.now());
         #[cfg(feature = "testing")]
         if let Some(host) = &self.platform.virtual_host
-            && let Some(view) = self.core.quorum().view()
+            && let Some(view) = self.core.view()
         {
             host.on_view(&self.core.identity().id, view);
         }

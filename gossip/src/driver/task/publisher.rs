@@ -6,8 +6,7 @@ use tokio::sync::{broadcast, watch};
 
 use crate::Event;
 use crate::core::Node as Core;
-use crate::core::types::view::ClusterId;
-use crate::core::voting::status::currency::VoterContact;
+use crate::core::driver_api::{ClusterId, VoterContact};
 use crate::driver::contact::MemberContact;
 use crate::driver::error::StopReason;
 use crate::driver::shared_status::SharedStatus;
@@ -42,14 +41,14 @@ impl Publisher {
         shared_status: Arc<SharedStatus>,
         core: &Core,
     ) -> Self {
-        let voter_contact = core.voter_contact();
+        let voter_contact = core.standing().contact;
         shared_status.publish_voter_contact(voter_contact);
         Self { shared_status, events, status, core_revision: 0, voter_contact }
     }
 
     /// Publishes the contact with the voters, if it has changed.
     pub(super) fn publish_voter_contact(&mut self, core: &Core) {
-        let contact = core.voter_contact();
+        let contact = core.standing().contact;
         if contact != self.voter_contact {
             self.voter_contact = contact;
             self.shared_status.publish_voter_contact(contact);
@@ -69,7 +68,7 @@ impl Publisher {
     /// Publishes what has changed in the status. It is read from the core's state, because events
     /// may be dropped.
     pub(super) fn publish_status(&mut self, core: &Core, contact: MemberContact) {
-        let cluster_id = core.quorum().view().map(|view| view.cluster_id);
+        let cluster_id = core.view().map(|view| view.cluster_id);
         self.status.send_if_modified(|s| {
             let before = (s.contact, s.cluster_id);
             s.contact = contact;

@@ -11,9 +11,8 @@ use std::time::Duration;
 
 use super::network::Network;
 use super::temporary_port::{Outcome, TemporaryPort};
-use crate::core::Node as Core;
-use crate::core::context::is_same_addr;
-use crate::core::types::time::Now;
+use crate::core::driver_api::is_same_addr;
+use crate::core::{Node as Core, Now};
 use crate::{Config, log};
 
 /// The first probes are half a `seed_retry_max` apart, 5 s by default, and cover two minutes. Later
@@ -66,7 +65,7 @@ impl SeedProbe {
                 Outcome::Waiting => self.running = Some((seed, port)),
                 Outcome::Unanswered => {}
                 Outcome::Answered(reply) => {
-                    let is_other = !is_same_addr(reply.sender.addr, seed) || !core.lists(&reply);
+                    let is_other = !is_same_addr(reply.sender.addr, seed) || !reply.is_member;
                     if is_other && let Some(count) = self.confirmations.get_mut(&seed) {
                         (*count, self.probes) = (0, self.probes.saturating_add(1));
                         self.is_confirming = false;
@@ -74,7 +73,7 @@ impl SeedProbe {
                     core.join_sender_of(now, seed, &reply);
                 }
             }
-        } else if now.boot >= self.last + self.gap(core.config(), core.listed_count()) {
+        } else if now.boot >= self.last + self.gap(core.config(), core.join_progress().members) {
             self.last = now.boot;
             let is_rotating = network.encryption().is_some_and(|keys| keys.is_rotating());
             let Some(seed) = self.next_seed(core, is_rotating) else { return };

@@ -13,7 +13,7 @@ use super::seed_probe::SeedProbe;
 use super::seed_refresh::SeedRefresh;
 use super::wake_timer::WakeTimer;
 use super::{Handles, Task};
-use crate::core::crypto::Keys;
+use crate::core::driver_api::{Keys, Process};
 use crate::core::{Node as Core, Setup};
 use crate::driver::address_log::AddressLog;
 use crate::driver::encryption::{Encryption, KeySource};
@@ -125,23 +125,19 @@ pub(crate) fn start(
         durable: writer.durable(),
         rng_seed,
     };
-    let mut core = match launch.handover {
-        Some(Handover(parts)) => {
-            network.inherit_counts(parts.counts);
-            #[expect(
-                clippy::expect_used,
-                reason = "invariant: `Launch::handover` has been checked"
-            )]
-            Core::take_over(clocks.now(), setup, parts.core).expect("the handover fits")
-        }
-        None if launch.store.is_some() => Core::with_store(clocks.now(), setup, None),
-        None => Core::new(clocks.now(), setup),
+    let handover = launch.handover.map(|Handover(parts)| {
+        network.inherit_counts(parts.counts);
+        parts.core
+    });
+    let process = Process {
+        handover,
+        has_store: launch.store.is_some(),
+        exits: &launch.exits,
+        receive_capacity: launch.capacity.min,
+        cookie_secret: [random()?, random()?],
     };
-    core.set_receive_capacity(launch.capacity.min);
-    core.set_cookie_secret([random()?, random()?]);
-    for notice in &launch.exits {
-        core.handle_exit(clocks.now(), notice);
-    }
+    #[expect(clippy::expect_used, reason = "invariant: `Launch::handover` has been checked")]
+    let mut core = Core::for_process(clocks.now(), setup, process).expect("the handover fits");
     let leases = Leases::new(launch.shared_status.clone(), handles.sender.clone()).inherit(&core);
     let publisher = Publisher::new(status, events, launch.shared_status, &core);
     let seed_probe =

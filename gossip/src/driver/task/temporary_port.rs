@@ -7,9 +7,8 @@ use std::time::Duration;
 
 use super::network::Network;
 use crate::codec::limits::DATAGRAM_MAX;
-use crate::core::Node as Core;
-use crate::core::node::JoinReply;
-use crate::core::types::time::Now;
+use crate::core::driver_api::JoinReply;
+use crate::core::{Node as Core, Now};
 
 /// How long a reply is awaited.
 const REPLY_INTERVALS: u32 = 10;

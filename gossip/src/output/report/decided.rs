@@ -3,7 +3,7 @@
 use serde::{Deserialize, Deserializer, Serialize, Serializer, de};
 
 use super::is_zero;
-use crate::core::consensus::quorum::Cause;
+use crate::core::types::view::Cause;
 use crate::core::types::view::{ClusterId, Epoch, LeaseName};
 use crate::output::sorted_names;
 use crate::{Incarnation, NodeId};
@@ -70,7 +70,7 @@ impl From<&crate::core::types::view::View> for View {
             let of_cause = view.tombstones.iter().filter(|(_, tombstone)| tombstone.cause == cause);
             of_cause.map(|(node, it)| instance(node, it.incarnation, it.epoch)).collect()
         };
-        let grant = |(name, grant): (&LeaseName, &crate::core::consensus::quorum::Grant)| Grant {
+        let grant = |(name, grant): (&LeaseName, &crate::core::types::view::Grant)| Grant {
             name: name.clone(),
             owner: grant.owner.id.clone(),
             incarnation: grant.owner.incarnation,

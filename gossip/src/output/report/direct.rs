@@ -23,7 +23,7 @@ written_as! {
     crate::Member: |member| super::Member::from(member),
     crate::Verdict: |verdict| super::Verdict::from(*verdict),
     crate::core::types::quorum_status::LeaseState: |state| super::LeaseState::from(*state),
-    crate::core::consensus::quorum::StorageState: |state| super::Storage::from(*state),
+    crate::core::exports::StorageState: |state| super::Storage::from(*state),
     crate::core::events::voter_health::VoterCondition: |condition| super::VoterCondition::from(*condition),
     crate::core::events::counters::Counters: |counters| super::Counters::from(counters),
     #[cfg(feature = "tokio")]

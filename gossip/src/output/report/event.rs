@@ -4,11 +4,11 @@
 use std::net::SocketAddr;
 
 use super::{Counters, Member, Opinion, QuorumStatus, Report, Storage, View, rounded};
-use crate::core::consensus::quorum::StorageState;
 use crate::core::events::voter_health::VoterHealth;
+use crate::core::exports::ClusterVersion;
+use crate::core::exports::StorageState;
 use crate::core::types::quorum_status::LeaseState;
 use crate::core::types::view::{Epoch, LeaseName};
-use crate::core::voting::status::cluster_version::ClusterVersion;
 #[cfg(feature = "tokio")]
 use crate::driver::error::StopReason;
 use crate::output::deciding_epoch;
@@ -280,7 +280,7 @@ impl Report {
     #[cfg(feature = "tokio")]
     pub fn clocks(
         clock: &crate::handle::Clock,
-        members: &[crate::core::clocks::MemberClock],
+        members: &[crate::core::exports::MemberClock],
     ) -> Self {
         let mut members: Vec<_> = members.iter().map(super::MemberClock::from).collect();
         members.sort_by(|a, b| a.node.cmp(&b.node));

@@ -41,7 +41,7 @@ pub use word::{
 };
 
 /// Bounds in microseconds, as seconds.
-fn seconds(ahead: crate::core::clocks::ClockOffset) -> [f64; 2] {
+fn seconds(ahead: crate::core::exports::ClockOffset) -> [f64; 2] {
     [ahead.at_least, ahead.at_most].map(|micros| micros as f64 / 1e6)
 }
 

@@ -109,8 +109,8 @@ pub struct MemberClock {
     pub age: f64,
 }
 
-impl From<&crate::core::clocks::MemberClock> for MemberClock {
-    fn from(clock: &crate::core::clocks::MemberClock) -> Self {
+impl From<&crate::core::exports::MemberClock> for MemberClock {
+    fn from(clock: &crate::core::exports::MemberClock) -> Self {
         Self {
             node: clock.id.clone(),
             ahead: super::seconds(clock.ahead),

@@ -4,9 +4,9 @@ use std::fmt;
 
 use serde::{Deserialize, Serialize};
 
-use crate::core::consensus::quorum::StorageState;
 use crate::core::events::event::Refusal;
 use crate::core::events::voter_health;
+use crate::core::exports::StorageState;
 use crate::core::types::{health, opinion, quorum_status, suspicion_level};
 
 /// Defines words that are written in snake case. An unknown word is read as `Other`.

@@ -10,9 +10,9 @@ mod tests;
 use std::fmt::{self, Display, Formatter};
 
 use super::sorted_names;
-use crate::core::consensus::quorum::StorageState;
 use crate::core::events::event::Refusal;
 use crate::core::events::voter_health::VoterCondition;
+use crate::core::exports::StorageState;
 use crate::core::types::opinion::SuspicionReason;
 use crate::core::types::quorum_status::{Denial, LeaseState, QuorumStatus};
 use crate::core::types::view::View;

@@ -6,7 +6,7 @@ use std::net::IpAddr;
 use std::ops::RangeInclusive;
 use std::time::Duration;
 
-use crate::core::context::rng::Rng;
+use crate::core::driver_api::Rng;
 
 /// The shortest time that tokio's timers can wait.
 const DELAY_DEFAULT: Duration = Duration::from_millis(1);

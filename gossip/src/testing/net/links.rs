@@ -10,7 +10,7 @@ use tokio::time::Instant;
 
 use super::conditions::Conditions;
 use super::streams::{Streams, crashed};
-use crate::core::context::rng::Rng;
+use crate::core::driver_api::Rng;
 use crate::testing::lock::lock;
 use crate::testing::ports::free_addr;
 use crate::transport::Transport;

@@ -23,7 +23,7 @@ use super::schedule::Numbered;
 use super::seeds::chosen_seed;
 use super::timeline::{Failure, Timeline};
 use super::world::Mode;
-use crate::core::context::rng::Rng;
+use crate::core::driver_api::Rng;
 use crate::hash;
 
 /// Runs `test` on a new network for each seed until it fails, and then shrinks the failure to the

@@ -6,7 +6,7 @@
 
 use std::time::Duration;
 
-use crate::core::context::rng::Rng;
+use crate::core::driver_api::Rng;
 use crate::testing::fault::{Ending, Fault, Target};
 use crate::testing::moments::Moment;
 use crate::testing::random_faults::FaultKind;

@@ -73,3 +73,28 @@ fn the_lease_follows_partitions_and_crashes_and_disks_survive_them() {
     NAMES.into_iter().for_each(|name| sim.bounce(name));
     assert!(ask_leader(&mut sim, "c3").1 > second_token);
 }
+
+#[test]
+fn a_host_whose_disk_was_erased_gets_a_new_storage_id() {
+    let mut sim = turmoil::Builder::new().rng_seed(1).build();
+    let (host, (started, storage_ids)) = (TurmoilHost::new("n1", 1), std::sync::mpsc::channel());
+    let disk = host.clone();
+    sim.host("n1", move || {
+        let (builder, started) = (host.attach(Node::builder("test", "n1")), started.clone());
+        async move {
+            let node = builder.data_dir("data").start().await?;
+            started.send(node.identity().await?.storage)?;
+            std::future::pending().await
+        }
+    });
+    let [first, second, third] = [false, true, false].map(|erases| {
+        (0..100).for_each(|_| _ = sim.step().expect("no host fails"));
+        sim.crash("n1");
+        if erases {
+            disk.erase_disk();
+        }
+        sim.bounce("n1");
+        storage_ids.try_recv().expect("the node has started")
+    });
+    assert!(first == second && second != third);
+}

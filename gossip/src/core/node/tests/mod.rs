@@ -2,6 +2,7 @@
 #![allow(clippy::expect_used, reason = "helpers of tests are tests")]
 
 mod addresses;
+mod alone;
 mod batches;
 mod cluster;
 mod ends;

@@ -11,8 +11,8 @@ use serde_json::{Value, json};
 
 use super::{Line, Opinion, Report, Verdict};
 use crate::Event;
-use crate::core::clocks::ClockOffset;
-use crate::core::consensus::quorum::StorageState;
+use crate::core::exports::ClockOffset;
+use crate::core::exports::StorageState;
 use crate::core::types::quorum_status::QuorumStatus;
 use crate::core::types::view::Epoch;
 use samples::{addr, id, instance};

@@ -4,13 +4,11 @@ use std::net::SocketAddr;
 use std::sync::Arc;
 use std::time::Duration;
 
-use crate::core::clocks::ClockOffset;
-use crate::core::consensus::quorum::{
-    Delta, InitialVoters, LeaseLength, Subject, Subjects, Voters,
-};
 use crate::core::events::counters::Counters;
 use crate::core::events::event::Refusal;
 use crate::core::events::voter_health::{VoterCondition, VoterHealth};
+use crate::core::exports::ClockOffset;
+use crate::core::quorum::{Delta, InitialVoters, LeaseLength, Subject, Subjects, Voters};
 use crate::core::types::identity::{BootId, StorageId, Version};
 use crate::core::types::opinion::SuspicionReason;
 use crate::core::types::quorum_status::{Denial, LeaseState, QuorumStatus};
