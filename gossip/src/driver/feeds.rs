@@ -233,12 +233,10 @@ mod tests {
     use std::sync::Arc;
 
     use super::*;
-    use crate::core::Setup;
-    use crate::core::quorum::Durable;
     use crate::driver::no_voters::NoVotersWarning;
     use crate::member::{BootId, StorageId, Version};
     use crate::pool::{Filter, HOLD_DEFAULT};
-    use crate::{Config, Identity, Incarnation, Metadata, NodeId, Record, Status};
+    use crate::{Identity, Incarnation, Metadata, NodeId, Record, Status};
 
     const MS: Duration = Duration::from_millis(1);
 
@@ -259,18 +257,7 @@ mod tests {
     }
 
     fn core(members: u16) -> Core {
-        let Record { identity, addr, metadata, .. } = record(0);
-        let config = Config::builder("feeds").build().expect("valid");
-        let setup = Setup {
-            config,
-            identity,
-            addr,
-            seeds: Vec::new(),
-            metadata,
-            durable: Durable::default(),
-            rng_seed: 1,
-        };
-        let mut core = Core::new(Duration::ZERO.into(), setup);
+        let mut core = Core::for_test(Duration::ZERO.into(), "n0");
         core.introduce(Duration::ZERO.into(), (1..members).map(|number| Arc::new(record(number))));
         core
     }

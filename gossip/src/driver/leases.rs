@@ -460,11 +460,7 @@ mod tests {
     use std::assert_matches;
 
     use super::*;
-    use crate::core::Setup;
-    use crate::core::quorum::Durable;
     use crate::driver::clock::Clocks;
-    use crate::member::{BootId, StorageId};
-    use crate::{Config, Identity, Incarnation, Metadata, NodeId};
 
     fn name() -> LeaseName {
         LeaseName::new("db").expect("a name")
@@ -472,21 +468,7 @@ mod tests {
 
     fn leases() -> (Leases, Core) {
         let status = Arc::new(SharedStatus::new(None, Clocks::start()));
-        let setup = Setup {
-            config: Config::builder("leases").build().expect("valid"),
-            identity: Identity {
-                id: NodeId::new("n1").expect("a name"),
-                storage: StorageId::default(),
-                incarnation: Incarnation::FIRST,
-                boot: BootId([1; 16]),
-            },
-            addr: "10.0.0.1:7000".parse().expect("an address"),
-            seeds: Vec::new(),
-            metadata: Metadata::default(),
-            durable: Durable::default(),
-            rng_seed: 1,
-        };
-        let core = Core::new(status.now(), setup);
+        let core = Core::for_test(status.now(), "n1");
         (Leases::new(status, mpsc::channel(1).0.downgrade()), core)
     }
 

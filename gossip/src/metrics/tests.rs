@@ -5,28 +5,11 @@ use std::time::Duration;
 
 use super::Metrics;
 use super::{Kind, Metric};
-use crate::core::{Node, Now, Setup};
-use crate::member::{BootId, StorageId};
+use crate::core::{Node, Now};
 use crate::metrics::Counters;
-use crate::{Config, Identity, Incarnation, Metadata, NodeId};
 
 fn node() -> Node {
-    let identity = Identity {
-        id: NodeId::new("a \"b\"\\c").expect("a name"),
-        storage: StorageId::default(),
-        incarnation: Incarnation::FIRST,
-        boot: BootId([1; 16]),
-    };
-    let setup = Setup {
-        config: Config::builder("demo").build().expect("valid"),
-        identity,
-        addr: ([127, 0, 0, 1], 7000).into(),
-        seeds: Vec::new(),
-        metadata: Metadata::default(),
-        durable: Default::default(),
-        rng_seed: 1,
-    };
-    Node::new(Now::from(Duration::ZERO), setup)
+    Node::for_test(Now::from(Duration::ZERO), "a \"b\"\\c")
 }
 
 #[test]

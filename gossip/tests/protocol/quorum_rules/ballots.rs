@@ -2,14 +2,12 @@
 
 use std::assert_matches;
 
-use gossip::core::Minor;
+use gossip::Opinion;
 use gossip::core::Now;
-use gossip::core::quorum::{Delta, Message, Output, Quorum, Recipient, RequestKind, Start, View};
-use gossip::core::register::Paxos;
+use gossip::core::quorum::{Delta, Message, Output, Recipient, RequestKind, View};
 use gossip::wire::{Ballot, RegisterMessage, Round};
-use gossip::{Identity, Opinion};
 
-use crate::quorum_rules::bench::{Bench, settings};
+use crate::quorum_rules::bench::Bench;
 use crate::quorum_rules::names::{
     MS, disk, first_ballot, id, incarnation_of, lease, subject, subjects, voters,
 };
@@ -67,20 +65,7 @@ fn what_a_voter_has_accepted_it_finishes_after_a_restart() {
     let delta = Delta::Suspend(subjects("x", 1));
     voter.hear_register(RegisterMessage::Accept { ballot: first_ballot(), delta });
     let found = voter.quorum.poll_write().cloned().expect("something to write");
-    let identity = Identity {
-        id: id("b"),
-        storage: disk(2),
-        incarnation: incarnation_of(2),
-        boot: Minor::announce([8; 11]),
-    };
-    let start = Start {
-        identity,
-        settings: settings(),
-        found,
-        register: Paxos::new(200 * MS),
-        rng_seed: 1,
-    };
-    voter.quorum = Quorum::new(Now::from(voter.now), start);
+    voter.restart("b", 2, found);
     let prepares = |output: &Output| {
         matches!(
             output,
@@ -398,20 +383,7 @@ fn a_restarted_voter_does_not_use_round_0_again() {
     voter.hear(8, Message::Request { owner, number: 1, kind });
     assert_eq!(voter.said(), [], "nothing leaves before the write");
     let found = voter.quorum.poll_write().cloned().expect("its own acceptance");
-    let identity = Identity {
-        id: id("a"),
-        storage: disk(1),
-        incarnation: incarnation_of(2),
-        boot: Minor::announce([8; 11]),
-    };
-    let start = Start {
-        identity,
-        settings: settings(),
-        found,
-        register: Paxos::new(200 * MS),
-        rng_seed: 1,
-    };
-    voter.quorum = Quorum::new(Now::from(voter.now), start);
+    voter.restart("a", 1, found);
     assert!(!skips_phase_1(&mut voter));
 }
 

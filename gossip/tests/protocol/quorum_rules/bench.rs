@@ -54,29 +54,22 @@ impl Bench {
             lease_length_max: Some(chain.lease_length),
             ..Durable::default()
         };
-        let start = Start {
-            identity,
-            settings: settings(),
-            found,
-            register: Paxos::new(200 * MS),
-            rng_seed: 1,
-        };
-        Self { quorum: Quorum::new(Now::from(now), start), now, sees: Sees::default(), chain }
+        Self { quorum: start(now, identity, found), now, sees: Sees::default(), chain }
     }
 
     /// Starts the node again, with this view on its disk.
     pub fn begin_with(&mut self, identity: Identity, view: View) {
         let (view_kept, longest) = (Some(view.clone().into()), Some(view.lease_length));
         let found = Durable { view: view_kept, lease_length_max: longest, ..Durable::default() };
-        let start = Start {
-            identity,
-            settings: settings(),
-            found,
-            register: Paxos::new(200 * MS),
-            rng_seed: 1,
-        };
-        self.quorum = Quorum::new(Now::from(self.now), start);
+        self.quorum = start(self.now, identity, found);
         self.chain = view;
+    }
+
+    /// Starts the second incarnation of a node, which has `found` this on its disk.
+    pub fn restart(&mut self, name: &str, storage: u8, found: Durable) {
+        let (incarnation, boot) = (incarnation_of(2), Minor::announce([8; 11]));
+        let identity = Identity { id: id(name), storage: disk(storage), incarnation, boot };
+        self.quorum = start(self.now, identity, found);
     }
 
     pub fn hear(&mut self, from: u8, message: Message) {
@@ -229,4 +222,12 @@ fn the_bench_follows_a_chain() {
     assert_eq!(voter.quorum.view().map(|view| view.epoch), Some(Epoch::FIRST));
     voter.write(true);
     assert_eq!(voter.quorum.view().map(|view| view.epoch), Some(Epoch::FIRST.next()));
+}
+
+fn start(now: Duration, identity: Identity, found: Durable) -> Quorum {
+    let register = Paxos::new(200 * MS);
+    Quorum::new(
+        Now::from(now),
+        Start { identity, settings: settings(), found, register, rng_seed: 1 },
+    )
 }

@@ -5,20 +5,14 @@ use std::time::Duration;
 use super::cluster::{Cluster, Perfect};
 use super::setup;
 use crate::config::Config;
+use crate::core::context::tests::identity;
 use crate::core::node::Node;
 use crate::core::state::{Batch, FlushOutcome};
-use crate::core::types::identity::{BootId, Identity, Incarnation, NodeId, StorageId};
 use crate::core::types::view::LeaseName;
 
 #[test]
 fn a_sole_voter_holds_its_lease_and_needs_no_peer_for_a_flush() {
-    let identity = Identity {
-        id: NodeId::new("n1").expect("a name"),
-        storage: StorageId([1; 16]),
-        incarnation: Incarnation::FIRST,
-        boot: BootId([1; 16]),
-    };
-    let setup = setup(Config::builder("alone").voters(["n1"]), identity, 1, None);
+    let setup = setup(Config::builder("alone").voters(["n1"]), identity(1), 1, None);
     let mut cluster = Cluster::new(Perfect, [Node::new(Duration::ZERO.into(), setup)]);
     let (lease, now) = (LeaseName::new("db").expect("a name"), cluster.now.into());
     let node = &mut cluster.hosts[0].node;

@@ -4,12 +4,10 @@ use std::time::Duration;
 
 use super::cluster::{Cluster, Perfect};
 use crate::config::Config;
-use crate::core::consensus::quorum::Durable;
 use crate::core::context::tests::{addr, identity, record};
 use crate::core::events::event::{Event, Refusal};
 use crate::core::node::{Node, Setup};
 use crate::core::types::identity::{Identity, Incarnation, StorageId};
-use crate::core::types::metadata::Metadata;
 use crate::core::types::time::Now;
 use crate::core::types::view::{ClusterId, InitialVoters, LeaseLength, Voters};
 use crate::wire::{DATAGRAM_MAX, Encoder, Head, Item, Minor, Reject, Tag, reseal};
@@ -173,15 +171,8 @@ fn a_release_before_0_3_0_is_refused() {
 #[test]
 fn a_seed_of_a_cluster_with_another_name_is_reported_once() {
     let mut net = Cluster::of(2);
-    let setup = Setup {
-        config: Config::builder("names-2").build().expect("valid"),
-        identity: identity(9),
-        addr: addr(9),
-        seeds: vec![addr(1)],
-        metadata: Metadata::default(),
-        durable: Durable::default(),
-        rng_seed: 3,
-    };
+    let setup = super::setup(Config::builder("names-2"), identity(9), 9, None);
+    let setup = Setup { seeds: vec![addr(1)], rng_seed: 3, ..setup };
     net.add(addr(9), Node::new(Now::from(net.now), setup));
     net.run(Duration::from_secs(20));
     let foreign = |event: &&Event| {
