@@ -140,6 +140,15 @@ impl Node {
         either!(self, is_well())
     }
 
+    pub fn view(&self) -> Option<&View> {
+        self.quorum().view().map(Arc::as_ref)
+    }
+
+    /// The release makes no promise about its view.
+    pub fn has_current_view(&self, now: Duration) -> bool {
+        split!(self, node => node.has_current_view(now), false)
+    }
+
     pub fn must_rejoin(&self) -> Option<Rejoin> {
         either!(self, must_rejoin())
     }
