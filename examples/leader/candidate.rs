@@ -9,6 +9,8 @@ use gossip::lease::Lease;
 
 /// The time between two pieces of work.
 const WORK_INTERVAL: Duration = Duration::from_millis(50);
+/// If the work hangs for this long, the node releases the lease.
+const WATCHDOG: Duration = Duration::from_secs(10);
 
 pub(crate) async fn run(member: &Member) -> anyhow::Result<()> {
     let node = member.start("leader-example").await?;
@@ -32,6 +34,7 @@ pub(crate) async fn run(member: &Member) -> anyhow::Result<()> {
 /// Works as long as this process leads. Checks the lease before every piece of work, and never
 /// caches the result.
 async fn lead(lease: &Lease) {
+    lease.end_unless_checked(WATCHDOG);
     while let Ok(permit) = lease.check() {
         // All processes run on one host and share its clock, so the tour can put their work in
         // order. Nothing else depends on this clock.

@@ -13,6 +13,7 @@ use std::process::ExitCode;
 use clap::{Parser, Subcommand};
 use examples::stage::{self, Member};
 use fleet::interrupt;
+use tracing_subscriber::filter::LevelFilter;
 
 /// Elects a leader among several processes by means of a lease
 ///
@@ -55,5 +56,7 @@ fn run(member: &Member, exit_with_parent: bool) -> anyhow::Result<()> {
     if exit_with_parent {
         fleet::die_with_parent()?;
     }
+    // Show the node's warnings.
+    tracing_subscriber::fmt().with_max_level(LevelFilter::WARN).with_writer(std::io::stderr).init();
     stage::perform(candidate::run(member))
 }

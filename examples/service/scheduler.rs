@@ -17,6 +17,8 @@ use crate::ledger::{Assignee, LEASE, Ledger};
 pub(crate) const JOBS: [&str; 6] = ["emails", "exports", "invoices", "orders", "search", "uploads"];
 
 const RETRY_DELAY: Duration = Duration::from_millis(500);
+/// If this program hangs for this long, the node releases the lease.
+const WATCHDOG: Duration = Duration::from_secs(10);
 
 /// Competes for the lease, and schedules while this node holds it.
 pub(crate) async fn run(workers: &Pool, ledger: Ledger) -> anyhow::Result<()> {
@@ -24,12 +26,21 @@ pub(crate) async fn run(workers: &Pool, ledger: Ledger) -> anyhow::Result<()> {
         let lease = workers.node().acquire(LEASE).await?;
         println!("leads with token {}", lease.token());
         tokio::select! {
-            _ = lease.expired() => println!("no longer leads: the lease has expired"),
+            () = watch(&lease) => println!("no longer leads: the lease has expired"),
             Err(error) = schedule(&lease, workers, ledger) => println!("no longer leads: {error:#}"),
         }
         // After an error, let another node try, which may be able to reach the ledger.
         lease.release().await;
         tokio::time::sleep(RETRY_DELAY).await;
+    }
+}
+
+/// Waits until the lease has ended. A scheduler can be idle for long, so this keeps the watchdog
+/// quiet by checking the lease regularly.
+async fn watch(lease: &Lease) {
+    lease.end_unless_checked(WATCHDOG);
+    while lease.check().is_ok() {
+        _ = tokio::time::timeout(WATCHDOG / 10, lease.expired()).await;
     }
 }
 

@@ -18,6 +18,7 @@ use tower::buffer::Buffer;
 use tower::load::Constant;
 use tower::util::{BoxCloneSyncService, Optional};
 use tower::{BoxError, ServiceExt as _};
+use tracing_subscriber::filter::LevelFilter;
 
 use greeter_client::GreeterClient;
 use greeter_server::{Greeter, GreeterServer};
@@ -100,6 +101,8 @@ impl Greeter for Replica {
 
 #[tokio::main]
 async fn main() -> Result<(), BoxError> {
+    // Show the node's warnings.
+    tracing_subscriber::fmt().with_max_level(LevelFilter::WARN).with_writer(std::io::stderr).init();
     let args: Vec<String> = std::env::args().skip(1).collect();
     let [name, grpc_addr, gossip_addr, seeds @ ..] = args.as_slice() else {
         return Err("usage: replica NAME GRPC_ADDRESS GOSSIP_ADDRESS [SEED...]".into());

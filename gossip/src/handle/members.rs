@@ -42,7 +42,8 @@ impl Node {
     /// restart of all voters, this call asks the voters for a verdict. They declare the incarnation
     /// dead unless they know a member of that name, but first give running members 50 intervals to
     /// find them. The call keeps waiting while this node has no [current
-    /// view](Self::has_current_view). Drop the future to cancel the wait.
+    /// view](Self::has_current_view). Drop the future to cancel the wait. Once the voters have
+    /// forgotten how an incarnation ended, a later call returns `Dead`, even if it had left.
     ///
     /// **Without voters**, no member is declared dead. The call still reports a leave and a
     /// restart, but a member that stays down is [`Absent`](Ending::Absent) only when it is

@@ -73,6 +73,11 @@ impl System {
         self.stretched(SLOWER_QUARTERS)
     }
 
+    /// A tuned peer with half its times. Any other system stays as it is.
+    pub(crate) fn fastest_setting(&self) -> Vec<Self> {
+        self.stretched(QUARTERS).into_iter().take(1).collect()
+    }
+
     /// A tuned peer with its times multiplied, and with lower thresholds. Any other system stays as
     /// it is.
     fn stretched(&self, quarters: [u8; 3]) -> Vec<Self> {

@@ -5,6 +5,7 @@ use anyhow::Context as _;
 use rand::RngExt as _;
 
 use super::{Claim, Need, Scenario, Stage, dead_soon};
+use crate::adversity::fleet::System;
 use crate::adversity::network::{Impairment, Links};
 
 /// How long a killed node stays down after all have noticed it.
@@ -59,6 +60,14 @@ pub(super) fn scenarios() -> Vec<Scenario> {
         .with_lists()
         // The slowest of 30 measured kills took 79 ms.
         .regression_bound(Claim::all_usually_know_within_ms(120.0)),
+        timed(
+            "kill-halved",
+            "as kill, but tuned peers play with half their times",
+            Claim::all_know_within_ms(50.0, 200.0),
+            |stage| timed_kills(stage, FULL_RATE_S, kill_until_dead),
+        )
+        .with_lists()
+        .with_settings(System::fastest_setting),
         timed(
             "kill-economy",
             "as kill, with nodes in the economy profile",

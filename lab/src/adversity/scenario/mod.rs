@@ -234,6 +234,7 @@ mod tests {
         let without: Vec<&str> = all.iter().filter(|s| !s.contested).map(|s| s.name).collect();
         let expected = [
             "kill",
+            "kill-halved",
             "kill-economy",
             "silent",
             "kill-notice",
