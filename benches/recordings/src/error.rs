@@ -112,6 +112,15 @@ pub enum Fault {
         /// The row, shortened.
         row: String,
     },
+    /// A quote that is escaped as in a log, and not as in CSV.
+    #[error(
+        "`{row}` has a quote that is escaped with a backslash, but a table must double such a \
+         quote; read the file with --pattern instead"
+    )]
+    EscapedQuote {
+        /// The row, shortened.
+        row: String,
+    },
     /// A line that is not understood, and stands where a heartbeat or a check is missing.
     #[error(
         "`{found}` is not understood, but stands where a {what} is missing, so it could change the \
@@ -143,14 +152,16 @@ pub enum Fault {
     /// Too short a log of requests to judge.
     #[error(
         "only {found} requests have a response, and {needed} are needed; {unanswered} have none, \
-         and {skipped} lines were skipped, as failed requests are; record for longer, or check \
-         any --ok, --from and --to"
+         {skipped} lines were skipped, and the failed requests are {failed}; record for longer, or \
+         check any --ok, --from and --to"
     )]
     FewResponses {
         /// The requests that have a response.
         found: usize,
         /// The others.
         unanswered: usize,
+        /// The number of failed requests, with their commonest statuses.
+        failed: String,
         /// The lines that were not read as requests.
         skipped: usize,
         /// The least that are enough.
@@ -351,7 +362,7 @@ pub enum Fault {
     /// A file of one line.
     #[error(
         "`{found}` is the only line; check that the recording was saved, with a \
-         line for each heartbeat"
+         line for each heartbeat or request"
     )]
     OneLine {
         /// The line, shortened.

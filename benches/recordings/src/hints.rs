@@ -27,6 +27,8 @@ pub struct Hints {
     pub lost: Vec<String>,
     /// Whether the senders are the clients of one server, even if the file calls them hosts.
     pub clients: bool,
+    /// Whether the rows are requests, and not heartbeats.
+    pub requests: bool,
     /// The form of the timestamps, if it is not a usual one.
     pub time_format: Option<TimeFormat>,
     /// The time before which heartbeats are left out.

@@ -133,6 +133,8 @@ pub(crate) struct Contents {
     pub(crate) hosts: Vec<Host>,
     pub(crate) clock: Clock,
     pub(crate) notes: Notes,
+    /// How many requests have failed with each status.
+    pub(crate) failures: HashMap<String, usize>,
     pub(crate) last_line: u64,
     /// Whether the senders are the clients of a server. They may be far more than hosts, and their
     /// names are compared exactly.

@@ -1,15 +1,19 @@
 //! Reads a file as a log of requests, which may overlap and need not be in order.
 
+use std::cmp::Reverse;
 use std::io::Read;
 
 use crate::error::{Fault, ParseError};
 use crate::hints::Hints;
-use crate::number::DAY_NS;
+use crate::number::{DAY_NS, SECOND_NS};
 use crate::readable::grouped;
 use crate::reading::Reading;
 use crate::records::{Contents, Stamped, Timing};
 use crate::trace::ARRIVALS_MIN;
 use crate::{formats, reading};
+
+/// So many of the commonest statuses of failed requests are shown.
+const STATUSES_SHOWN: usize = 3;
 
 /// One request of a log.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -29,32 +33,52 @@ pub struct RequestLog {
     pub how: String,
 }
 
-/// Reads a file. As in the log of a server, a row whose status does not count is skipped: a request
-/// that fails has neither timed out nor shown how long a response takes.
+/// Reads a file. A row whose status does not count is not replayed: a request that fails has
+/// neither timed out nor shown how long a response takes.
 pub(crate) fn read(
     file: impl Read + 'static,
     hints: &Hints,
 ) -> Result<(RequestLog, Reading), ParseError> {
-    let mut contents = formats::read(file, &Hints { clients: true, ..hints.clone() })?;
+    let mut contents =
+        formats::read(file, &Hints { clients: true, requests: true, ..hints.clone() })?;
     let requests = in_order(&contents)?;
     if contents.format.timing == Timing::RoundTrips(None) {
         let remark =
             "timestamps read as the time of the response (the role `sent` is for its start)";
         contents.notes.add(remark.into());
     }
+    if contents.records().all(|record| record.at_ns.is_some_and(|ns| ns % SECOND_NS == 0)) {
+        let remark = "the times have only whole seconds, so the replay cannot know the order of \
+                      the requests within a second";
+        contents.notes.add(remark.into());
+    }
     if contents.hosts.len() > 1 {
         contents.notes.count("hosts or clients replayed as one series", contents.hosts.len());
     }
     let totals = format!(
-        "requests: {}; without a response: {}; lines skipped: {}",
+        "requests: {}; without a response: {}; failed and left out: {}; lines skipped: {}",
         grouped(requests.len()),
         grouped(requests.iter().filter(|request| request.response_ns.is_none()).count()),
+        failures(&contents),
         grouped(contents.notes.skipped())
     );
     let reading =
         Reading { first_rows: reading::first_rows(&contents), totals, may_be_requests: false };
     let how = format!("{}{}", contents.format.name, contents.notes);
     Ok((RequestLog { requests, how }, reading))
+}
+
+/// The number of failed requests, and their commonest statuses.
+fn failures(contents: &Contents) -> String {
+    let mut statuses = Vec::from_iter(&contents.failures);
+    statuses.sort_by_key(|(status, count)| (Reverse(**count), *status));
+    let shown = statuses.iter().take(STATUSES_SHOWN);
+    let shown = shown.map(|(status, count)| format!("{} with `{status}`", grouped(**count)));
+    let more = if statuses.len() > STATUSES_SHOWN { ", …" } else { "" };
+    match contents.failures.values().sum() {
+        0 => "0".into(),
+        all => format!("{} ({}{more})", grouped(all), Vec::from_iter(shown).join(", ")),
+    }
 }
 
 fn in_order(contents: &Contents) -> Result<Vec<Request>, ParseError> {
@@ -77,7 +101,9 @@ fn in_order(contents: &Contents) -> Result<Vec<Request>, ParseError> {
     let found = responses_ns().count();
     if found < ARRIVALS_MIN {
         let (unanswered, skipped) = (requests.len() - found, contents.notes.skipped());
-        let fault = Fault::FewResponses { found, unanswered, skipped, needed: ARRIVALS_MIN };
+        let failed = failures(contents);
+        let fault =
+            Fault::FewResponses { found, unanswered, failed, skipped, needed: ARRIVALS_MIN };
         return Err(fault.at(contents.last_line));
     }
     if responses_ns().all(|ns| ns == 0) {

@@ -1,4 +1,5 @@
-//! Turns bytes into lines: compressed or not, in UTF-8 or UTF-16, with any line endings.
+//! Turns bytes into lines: compressed or not, in UTF-8 or UTF-16, with any line endings. It
+//! removes colour codes, so no reader has to.
 
 use std::borrow::Cow;
 use std::collections::VecDeque;
@@ -128,7 +129,7 @@ impl Lines {
         while self.read_bytes()? {
             self.number += 1;
             self.text.clear();
-            self.text.push_str(&String::from_utf8_lossy(&self.bytes));
+            self.text.push_str(&without_colours(&String::from_utf8_lossy(&self.bytes)));
             let text = self.text.trim_start_matches('\u{feff}');
             if !text.trim().is_empty() && !text.starts_with("```") {
                 let mark = self.text.len() - text.len();
@@ -239,9 +240,13 @@ impl Read for Limited {
 }
 
 /// A line without the escape sequences that colour it on a terminal.
-pub(crate) fn without_colours(line: &str) -> Cow<'_, str> {
+fn without_colours(line: &str) -> Cow<'_, str> {
     static COLOUR: LazyLock<Option<Regex>> = LazyLock::new(|| Regex::new("\x1b\\[[0-9;]*m").ok());
-    COLOUR.as_ref().map_or(line.into(), |colour| colour.replace_all(line, ""))
+    match &*COLOUR {
+        // Few lines have an escape, and this test is much faster than the search.
+        Some(colour) if line.contains('\x1b') => colour.replace_all(line, ""),
+        _ => line.into(),
+    }
 }
 
 #[cfg(test)]
@@ -270,6 +275,12 @@ mod tests {
             assert_eq!(lines(text.as_bytes()), wanted, "{text:?}");
         }
         assert_eq!(lines(b""), []);
+    }
+
+    #[test]
+    fn colour_codes_are_removed_for_every_reader() {
+        let text = b"\x1b[32mPING db\x1b[0m\n\x1b[0m\n1,\x1b[1;31m2";
+        assert_eq!(lines(text), [(1, "PING db".to_owned()), (3, "1,2".to_owned())]);
     }
 
     #[test]

@@ -42,7 +42,7 @@ fn the_commands_of_the_guide_read_each_programs_output() {
             .unwrap();
         let said = words(&output);
         assert!(output.status.success(), "{command}: {said}");
-        let totals = "requests: 198; without a response: 0; lines skipped: 2";
+        let totals = "requests: 198; without a response: 0; failed and left out: 2 (";
         for wanted in [first_row, totals, "fixed 520 ms 0 %", "RequestTimeout, threshold 3"] {
             assert!(said.contains(wanted), "{command}: {wanted}: {said}");
         }

@@ -169,6 +169,7 @@ impl Arguments {
             ok: trimmed(&self.ok),
             lost: trimmed(&self.lost),
             clients: self.clients || self.disconnects,
+            requests: self.requests,
             time_format: self.time_format.clone(),
             from: self.from,
             to: self.to,

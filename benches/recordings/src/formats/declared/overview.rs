@@ -4,17 +4,25 @@ use std::collections::BTreeMap;
 
 use super::grid::Grid;
 use crate::error::{Fault, ParseError};
+use crate::hints::Hints;
 use crate::number::{Style, Unit};
 use crate::readable::{grouped, quoted};
 use crate::roles::{ROLES, Role, plain_name};
 use crate::stamp::{Stamp, first_stamp};
-use crate::text::without_colours;
 
 const COLUMNS_SHOWN: usize = 40;
 const MESSAGES_SHOWN: usize = 5;
 const VALUES_SHOWN: usize = 4;
 /// How many lines of each message are shown.
 const EXAMPLES_SHOWN: usize = 2;
+/// Names mislead in a log of requests: JMeter's `timeStamp` is the start of a request, and its
+/// `Latency` the time to the first byte. So the messages explain the roles, and propose none.
+const ROLES_OF_REQUESTS: &str = "Give two of these three roles:
+  sent: when the request started
+  time: when its response was complete
+  rtt: the time between those two, with its unit, as in rtt_ms or rtt_s
+Add `status` for the value that shows whether a request succeeded, and list the successes with --ok.
+benches/RECORDINGS.md has recipes for hey, JMeter, oha, vegeta, k6, HAProxy and nginx";
 
 /// The first different values, each in backticks.
 pub(super) fn some_values<'a>(values: impl Iterator<Item = &'a str>) -> String {
@@ -30,7 +38,7 @@ pub(super) fn some_values<'a>(values: impl Iterator<Item = &'a str>) -> String {
 }
 
 /// Lists the columns, and asks for their roles.
-pub(super) fn of_table(problem: &str, grid: &Grid) -> Fault {
+pub(super) fn of_table(problem: &str, grid: &Grid, is_of_requests: bool) -> Fault {
     let mut text = format!("{problem}. The columns are:");
     let mut guesses: Vec<(Role, String)> = Vec::new();
     if grid.place_of("date").and(grid.place_of("time")).is_some() {
@@ -57,6 +65,13 @@ pub(super) fn of_table(problem: &str, grid: &Grid) -> Fault {
             guesses.push((role, name.unwrap_or_else(|| (place + 1).to_string())));
         }
     }
+    if is_of_requests {
+        let problem = format!("{text}\nName the columns to read. {ROLES_OF_REQUESTS}");
+        return Fault::OptionsNeeded {
+            problem,
+            options: "--columns ROLE=COLUMN,ROLE=COLUMN".into(),
+        };
+    }
     text += &format!(
         "\nName the columns to read. A role is {ROLES}. Other columns are ignored, so name the one \
          that tells senders apart, and the one that marks failures"
@@ -67,14 +82,13 @@ pub(super) fn of_table(problem: &str, grid: &Grid) -> Fault {
 }
 
 /// Lists the commonest messages, and asks for a pattern.
-pub(super) fn of_log(problem: &str, lines: &[(u64, &str)]) -> ParseError {
-    let mut messages: BTreeMap<String, Vec<String>> = BTreeMap::new();
+pub(super) fn of_log(problem: &str, lines: &[(u64, &str)], hints: &Hints) -> ParseError {
+    let mut messages: BTreeMap<String, Vec<&str>> = BTreeMap::new();
     for (_, line) in lines {
-        let line = without_colours(line);
         let words = line.split(|c: char| c.is_whitespace() || c == ',');
         let wording =
             String::from_iter(words.filter(|it| !it.contains(|c: char| c.is_ascii_digit())));
-        messages.entry(wording).or_default().push(line.into_owned());
+        messages.entry(wording).or_default().push(line);
     }
     let mut messages = Vec::from_iter(messages.into_values());
     messages.sort_by_key(|examples| std::cmp::Reverse(examples.len()));
@@ -91,16 +105,25 @@ pub(super) fn of_log(problem: &str, lines: &[(u64, &str)]) -> ParseError {
             text += &format!("\n    {}", String::from_iter(parts));
         }
     }
+    let line = lines.first().map_or(1, |(line, _)| *line);
+    if hints.requests {
+        let problem = format!(
+            "{text}\nGive a regular expression that matches the requests, and name its groups. The \
+             first timestamp\nof a line counts as `time` if that is needed. {ROLES_OF_REQUESTS}"
+        );
+        let options = r"--pattern 'TEXT (?<status>\d+) TEXT (?<rtt_UNIT>[\d.]+)'".into();
+        return Fault::OptionsNeeded { problem, options }.at(line);
+    }
     text += &format!(
         "\nGive a regular expression that matches the heartbeats. Name its groups {ROLES}. The \
          group `.+` takes the rest of the line, so add any text that follows the sender's name"
     );
-    let example = messages.first().map_or("", |examples| &examples[0]);
+    let example = messages.first().map_or("", |examples| examples[0]);
     let time = if first_stamp(example).is_some() { "" } else { r"(?<time>\S+) " };
     let before = example.split_once(" from ").and_then(|(before, _)| before.rsplit(' ').next());
     let options = match before.filter(|word| word.chars().all(char::is_alphabetic)) {
         Some(word) => format!(r"--pattern '{time}{word} from (?<client>.+)'"),
         None => format!(r"--pattern '{time}TEXT BEFORE THE SENDER (?<client>.+)'"),
     };
-    Fault::OptionsNeeded { problem: text, options }.at(lines.first().map_or(1, |(line, _)| *line))
+    Fault::OptionsNeeded { problem: text, options }.at(line)
 }

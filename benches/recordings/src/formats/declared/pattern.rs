@@ -11,7 +11,6 @@ use crate::readable::quoted;
 use crate::records::{Contents, Format};
 use crate::roles::Role;
 use crate::stamp::{TimeFormat, first_stamp};
-use crate::text::without_colours;
 
 /// What has been read of a log.
 pub(crate) struct Log {
@@ -37,7 +36,7 @@ impl Log {
             locations: pattern.regex.capture_locations(),
             needs_stamp,
             time_format: hints.time_format.clone(),
-            no_match: Some(overview::of_log("no line matches --pattern", lines)),
+            no_match: Some(overview::of_log("no line matches --pattern", lines, hints)),
             rows: Rows::new("log with a pattern".into(), fields, false, hints),
         }
     }
@@ -45,7 +44,7 @@ impl Log {
 
 /// Whether `--interval` has to stand in for the timestamps, because the first heartbeats have none.
 fn is_without_times(pattern: &Pattern, lines: &[(u64, &str)], hints: &Hints) -> bool {
-    let lines = lines.iter().map(|(_, text)| without_colours(text));
+    let lines = lines.iter().map(|(_, text)| *text);
     let heartbeats = Vec::from_iter(lines.filter(|text| pattern.regex.is_match(text)));
     hints.interval.is_some()
         && hints.time_format.is_none()
@@ -56,7 +55,6 @@ fn is_without_times(pattern: &Pattern, lines: &[(u64, &str)], hints: &Hints) -> 
 
 impl Reader for Log {
     fn read(&mut self, line: u64, text: &str, contents: &mut Contents) -> Result<(), ParseError> {
-        let text = &*without_colours(text);
         if self.pattern.regex.captures_read(&mut self.locations, text).is_none() {
             contents.notes.skip(line, text);
             return Ok(());

@@ -17,6 +17,8 @@ const DOWN: [&str; 11] = [
     "down", "no", "timedout", "fail", "failed", "offline", "dead", "error", "lost", "timeout",
     "false",
 ];
+/// So many different statuses of failed requests are counted one by one.
+const STATUSES_MAX: usize = 1_000;
 
 /// The values of a row, in the order of [`Role::ALL`]. Those of absent roles are empty.
 pub(super) type Values<'a> = [&'a str; Role::ALL.len()];
@@ -264,6 +266,13 @@ impl Rows {
     ) -> Result<(), Fault> {
         let value = |role: Role| values[role as usize];
         let counts = !self.has(Role::Status) || self.counts(value(Role::Status))?;
+        if self.hints.requests && !counts {
+            let has_room = contents.failures.len() < STATUSES_MAX;
+            let status = Some(quoted(value(Role::Status)));
+            let status = status.filter(|it| has_room || contents.failures.contains_key(it));
+            *contents.failures.entry(status.unwrap_or_else(|| "…".into())).or_default() += 1;
+            return Ok(());
+        }
         let sender = if self.has(Role::Client) { Role::Client } else { Role::Host };
         let mut name = value(sender);
         if self.is_of_server() && (!counts || (self.has(sender) && matches!(name, "" | "-"))) {

@@ -30,6 +30,7 @@ pub(crate) struct Table {
     constant: Vec<(usize, String)>,
     /// The first line of a row that ends within quotes, and its text.
     open_row: Option<(u64, String)>,
+    is_of_requests: bool,
     rows: Rows,
 }
 
@@ -47,10 +48,12 @@ impl Table {
         };
         let grid = Grid::find(lines, is_header)
             .filter(|grid| hints.columns.is_some() || !grid.is_prose())
-            .ok_or_else(|| overview::of_log("this is no table, and no log of ping", lines))?;
+            .ok_or_else(|| {
+                overview::of_log("this is no table, and no log of ping", lines, hints)
+            })?;
         let assigned = match &hints.columns {
-            Some(columns) => as_named(columns, &grid)?,
-            None => by_known_names(&grid)?,
+            Some(columns) => as_named(columns, &grid, hints)?,
+            None => by_known_names(&grid, hints)?,
         };
         let has_role = |place: &usize| assigned.iter().any(|(.., places)| places.contains(place));
         let constant = (0..grid.names.len())
@@ -70,6 +73,7 @@ impl Table {
             assigned,
             constant,
             open_row: None,
+            is_of_requests: hints.requests,
             rows,
         })
     }
@@ -82,7 +86,7 @@ impl Reader for Table {
             // A stray quote must not swallow the rows after it.
             let separators = text.bytes().filter(|byte| *byte == self.grid.separator).count();
             if line - first > CELL_LINES_MAX || separators + 1 >= width {
-                return Err(Fault::OpenQuote { row: quoted(row) }.at(*first));
+                return Err(true_cause(row, Fault::OpenQuote { row: quoted(row) }).at(*first));
             }
         } else if line < self.grid.first_line || is_comment(text) {
             if Some(line) != self.grid.header_line {
@@ -110,15 +114,14 @@ impl Reader for Table {
         let fits = cells.get(width..).is_some_and(|more| more.iter().all(|cell| cell.is_empty()))
             || (cells.len() + 1 == width && lacks_rtt());
         if !fits {
-            return Err(
-                Fault::Columns { found: cells.len(), needed: width, row: quoted(text) }.at(line)
-            );
+            let fault = Fault::Columns { found: cells.len(), needed: width, row: quoted(text) };
+            return Err(true_cause(text, fault).at(line));
         }
         if let Some((place, _)) = self.constant.iter().find(|(place, value)| cell(*place) != value)
         {
             let (name, value) = (self.grid.name(*place), quoted(cell(*place)));
             let problem = format!("the meaning of `{name}` is not known, and here it is `{value}`");
-            return Err(overview::of_table(&problem, &self.grid).at(line));
+            return Err(overview::of_table(&problem, &self.grid, self.is_of_requests).at(line));
         }
         let mut joined: [String; Role::ALL.len()] = Default::default();
         let mut values = Values::default();
@@ -140,7 +143,9 @@ impl Reader for Table {
             Some((line, row)) if line == contents.last_line && may_be_cut => {
                 contents.notes.skip(line, &row);
             }
-            Some((line, row)) => return Err(Fault::OpenQuote { row: quoted(&row) }.at(line)),
+            Some((line, row)) => {
+                return Err(true_cause(&row, Fault::OpenQuote { row: quoted(&row) }).at(line));
+            }
             None => {}
         }
         let format = self.rows.finish(may_be_cut, contents)?;
@@ -159,6 +164,11 @@ impl Reader for Table {
     }
 }
 
+/// Why a row was split wrongly: a quote that CSV does not know, or else the `apparent` cause.
+fn true_cause(row: &str, apparent: Fault) -> Fault {
+    if row.contains("\\\"") { Fault::EscapedQuote { row: quoted(row) } } else { apparent }
+}
+
 /// Whether a line is a comment or a horizontal rule. A value such as `#N/A` is neither.
 fn is_comment(text: &str) -> bool {
     let is_rule = || text.contains("---") && text.chars().all(|c| "-|:+ ".contains(c));
@@ -170,18 +180,19 @@ fn is_place(name: &str) -> bool {
     name.parse::<usize>().is_ok()
 }
 
-fn as_named(Columns(all): &Columns, grid: &Grid) -> Result<Assigned, ParseError> {
+fn as_named(Columns(all): &Columns, grid: &Grid, hints: &Hints) -> Result<Assigned, ParseError> {
     let place = |name: &String| {
         grid.place_of(name).ok_or_else(|| {
             let problem = format!("--columns: no column, or more than one, is `{}`", quoted(name));
-            overview::of_table(&problem, grid).at(grid.header_line.unwrap_or(grid.first_line))
+            overview::of_table(&problem, grid, hints.requests)
+                .at(grid.header_line.unwrap_or(grid.first_line))
         })
     };
     let places = |names: &[String]| names.iter().map(place).collect::<Result<_, _>>();
     all.iter().map(|it| Ok((it.role, it.unit, places(&it.names)?))).collect()
 }
 
-fn by_known_names(grid: &Grid) -> Result<Assigned, ParseError> {
+fn by_known_names(grid: &Grid, hints: &Hints) -> Result<Assigned, ParseError> {
     if let [name] = &grid.names[..] {
         let role = Role::of_column(name).unwrap_or_else(|| role_of_numbers(grid));
         return Ok(vec![(if role == Role::Rtt { role } else { Role::Time }, None, vec![0])]);
@@ -212,7 +223,8 @@ fn by_known_names(grid: &Grid) -> Result<Assigned, ParseError> {
         Err(_) => "the names of the columns do not say how to read the table".into(),
         Ok(()) => return Ok(assigned),
     };
-    Err(overview::of_table(&problem, grid).at(grid.header_line.unwrap_or(grid.first_line)))
+    Err(overview::of_table(&problem, grid, hints.requests)
+        .at(grid.header_line.unwrap_or(grid.first_line)))
 }
 
 /// A single column holds times if they rise, and round trips if they do not.
