@@ -6,7 +6,8 @@
 //! It uses synthetic links, and the traces in `DIR` or else the built-in recordings. No client
 //! crashes, so every suspicion is false. Timeouts are in heartbeat intervals.
 
-use benches::accuracy::clients::replay::{Score, Server};
+use benches::accuracy::answer::choice::Row;
+use benches::accuracy::clients::replay::Server;
 use benches::accuracy::replay::Replay;
 use benches::accuracy::trace::{self, ClientArrival, Trace};
 use phi_detector::{Config, PhiDetector};
@@ -151,12 +152,12 @@ fn row(scenario: &Scenario, threshold: f64) -> anyhow::Result<String> {
     let Scenario { name, interval, servers, disconnects } = scenario;
     let config = Config::recommended(*interval);
     let mut heartbeats = 0;
-    let mut columns: [Vec<Score>; 4] = Default::default();
+    let mut columns: [Vec<Row>; 4] = Default::default();
     for connections in servers {
         let server = Server::new(&in_time_order(connections, *interval), *interval * WARM_UP);
         let new = PhiDetector::new(config)?;
         let mut detectors = vec![new.clone(); connections.len()];
-        let separate = server.score(|beat| {
+        let separate = server.score(threshold, |beat| {
             let detector = &mut detectors[beat.client as usize];
             detector.heartbeat_unnumbered(beat.at());
             let timeout = detector.deadline(threshold) - beat.at();
@@ -166,9 +167,10 @@ fn row(scenario: &Scenario, threshold: f64) -> anyhow::Result<String> {
             Ok(timeout)
         })?;
         let shared = server.score_set(config, threshold, *disconnects)?;
-        let fixed = server.score_fixed(interval.mul_f64(FIXED));
+        let waits = server.waits();
+        let fixed = waits.fixed(interval.mul_f64(FIXED));
         // The shortest timeout that makes no more mistakes than the set, and tolerates one loss.
-        let tuned = server.score_fixed(server.best_fixed(shared.mistakes).max(*interval * 5 / 2));
+        let tuned = waits.fixed(waits.needed(shared.mistakes).max(*interval * 5 / 2));
 
         heartbeats += server.judged().len();
         for (column, score) in columns.iter_mut().zip([separate, shared, fixed, tuned]) {
@@ -192,7 +194,7 @@ fn in_time_order(connections: &[Connection], interval: Duration) -> Vec<ClientAr
 }
 
 /// The geometric mean of the servers' timeouts in intervals, and the sum of their mistakes.
-fn cell(scores: &[Score], interval: Duration) -> String {
+fn cell(scores: &[Row], interval: Duration) -> String {
     let logarithms: f64 = scores.iter().map(|score| score.timeout.ln()).sum();
     let mistakes: u64 = scores.iter().map(|score| score.mistakes).sum();
     let timeout = (logarithms / scores.len() as f64).exp() / interval.as_secs_f64();

@@ -61,7 +61,8 @@ fn main() -> anyhow::Result<()> {
             server.set_reconnections_aside(timeout_max);
             let config = Config::recommended(interval).timeout_max(timeout_max);
             let set = server.score_set(config, THRESHOLD, true)?;
-            let tuned = server.score_fixed(server.best_fixed(set.mistakes).min(timeout_max));
+            let waits = server.waits();
+            let tuned = waits.fixed(waits.needed(set.mistakes).min(timeout_max));
             let beyond =
                 server.judged().iter().filter(|beat| beat.end == End::Reconnection).count();
             let cells =

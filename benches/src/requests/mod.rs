@@ -1,7 +1,7 @@
 //! Judges ways to choose the timeout of a request, on recorded response times.
 
+mod answer;
 mod replay;
-mod table;
 
+pub(crate) use answer::Answer;
 pub use replay::{Fixed, Method, Replay, Score};
-pub(crate) use table::table;

@@ -94,12 +94,17 @@ impl Replay {
         self.warm_up
     }
 
-    /// The response times that a concurrent replay judges, from the fastest to the slowest.
-    pub(super) fn judged_ns(&self) -> Vec<u64> {
-        let judged = self.requests.iter().skip(self.warm_up);
-        let mut responses_ns = Vec::from_iter(judged.filter_map(|request| request.response_ns));
-        responses_ns.sort_unstable();
-        responses_ns
+    /// The response times that a concurrent replay judges.
+    pub(super) fn judged_ns(&self) -> impl Iterator<Item = u64> {
+        self.requests.iter().skip(self.warm_up).filter_map(|request| request.response_ns)
+    }
+
+    /// The time from the end of the warm-up to the last request.
+    pub(super) fn judged_length(&self) -> Duration {
+        let sent_ns = |request: Option<&Request>| request.map_or(0, |it| it.sent_ns);
+        Duration::from_nanos(
+            sent_ns(self.requests.last()) - sent_ns(self.requests.get(self.warm_up)),
+        )
     }
 
     /// Replays all requests.

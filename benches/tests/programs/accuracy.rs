@@ -156,8 +156,7 @@ fn every_printed_command_works_once_it_is_completed() {
     let time = |at: u32| format!("12:{:02}:{:02}", at / 60, at % 60);
     let unix = |at: u32| 1_760_000_000 + at;
     let bursts = |at: u32| format!("{}.{},c{}", unix(at / 4 * 10), at % 4 / 2, at % 2);
-    let lossy = |at: u32| format!("{},c{}", unix(at / 2 * 10 + at / 40 * 10), at % 2);
-    let cases: [(String, &str); 9] = [
+    let cases: [(String, &str); 8] = [
         (file("", &|at| format!("{}: Received PINGREQ from only", unix(60 * at))), ""),
         (
             file("date,time,rtt_ms,n\n", &|at| format!("2026-03-01,{},2{},{at}", time(at), at % 7)),
@@ -169,7 +168,6 @@ fn every_printed_command_works_once_it_is_completed() {
         (file("time\n", &|at| unix(at).to_string()), ""),
         (file("time\n", &|at| unix(at.min(100) * 3 + at.saturating_sub(100)).to_string()), ""),
         (file("time,client\n", &bursts), "--timeout-max 60s"),
-        (file("time,client\n", &lossy), "--timeout-max 15s"),
     ];
     for (place, (text, given)) in cases.iter().enumerate() {
         let directory = tempfile::tempdir().unwrap();

@@ -21,7 +21,7 @@ fn move_timeout(browser: &Browser, timeout: &str) -> (String, u64) {
          }}
          slider.dispatchEvent(new Event('change'))
          const fixed = selector => [...document.querySelectorAll(selector)].find(it => it.textContent.startsWith('fixed'))
-         return [fixed('#readout tr').innerText, fixed('.lane').querySelectorAll('.mark').length]"
+         return [fixed('#readout tr').innerText.trim(), fixed('.lane').querySelectorAll('.mark').length]"
     ));
     (found[0].as_str().unwrap().to_owned(), found[1].as_u64().unwrap())
 }
@@ -78,7 +78,7 @@ fn the_page_shows_what_a_setting_does() {
 
     let opens_at_the_advice = "(() => {
         const [name, timeout, , mistakes] = [...document.querySelector('.marked').cells].map(it => it.textContent)
-        return [...document.querySelectorAll('#readout tr')].some(it => it.textContent == name + timeout + mistakes)
+        return [...document.querySelectorAll('#readout tr')].some(it => it.textContent.startsWith(name + timeout + mistakes))
       })()";
     browser.wait_until(opens_at_the_advice);
 

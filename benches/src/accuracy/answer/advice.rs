@@ -30,7 +30,8 @@ pub struct Question {
     pub budget: Option<Budget>,
     /// The shortest timeout, for the clients of a server.
     pub timeout_min: Option<Duration>,
-    /// The longest timeout. It must be above the [interval](Self::interval_for).
+    /// The longest timeout, which must be above the [interval](Self::interval_for). For a server or
+    /// for requests, it is the present timeout.
     pub timeout_max: Option<Duration>,
     /// The intended heartbeat interval.
     pub interval: Option<Duration>,
@@ -114,7 +115,8 @@ impl Advice {
             settings = settings.fitted_to(replay.longest_silence());
         }
 
-        let outages = silences::longer_than(replay, settings.timeout_max);
+        let waits = silences::waits(replay, replay.gaps());
+        let outages = waits.fixed(settings.timeout_max).mistakes;
         let mut advised = Replayed::new(settings, replay, draws);
         let mut ways_out = ways_out(&advised, outages, allowed.round() as u64, replay, draws);
         let mut basis = if question.budget.is_some() { Basis::Calculated } else { Basis::Default };
@@ -136,12 +138,9 @@ impl Advice {
             advised = learning;
             ways_out.retain(|way| way.trial.mistakes < advised.trial.mistakes);
         }
-        let silence = silences::timeout_for(replay, replay.gaps(), advised.trial.mistakes as usize);
-        let early_mistakes = measurement::early_mistakes_of(&advised.settings, replay) as usize;
-        let early_silence = match replay.first_gap {
-            0 => Duration::ZERO,
-            end => silences::timeout_for(replay, 0..end, early_mistakes),
-        };
+        let silence = waits.needed(advised.trial.mistakes);
+        let early_mistakes = measurement::early_mistakes_of(&advised.settings, replay);
+        let early_silence = silences::waits(replay, 0..replay.first_gap).needed(early_mistakes);
         // Only φ can aim at a rate that is too low for the recording to show.
         let is_confirmable = question.budget.is_none() || allowed >= 1.0;
         let fixed = better_fixed(&advised, silence.max(early_silence)).filter(|_| is_confirmable);
@@ -195,8 +194,7 @@ fn ways_out(
     let mut last = *from;
     if outages > allowed {
         // Twice what was needed, because the next outage may be longer.
-        let timeout_max =
-            round_up(2 * silences::timeout_for(replay, replay.gaps(), allowed as usize));
+        let timeout_max = round_up(2 * silences::waits(replay, replay.gaps()).needed(allowed));
         last = Replayed::new(Settings { timeout_max, ..last.settings }, replay, draws);
         if last.trial.mistakes < from.trial.mistakes {
             ways.push(last);

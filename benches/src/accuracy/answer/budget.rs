@@ -9,7 +9,7 @@ use crate::accuracy::replay::Replay;
 /// An accepted rate of false suspicions.
 #[derive(Debug, Clone, Copy, PartialEq)]
 pub enum Budget {
-    /// So many for each heartbeat that arrives.
+    /// So many for each heartbeat or response that arrives.
     PerHeartbeat(f64),
     /// So many in a second.
     PerSecond(f64),
@@ -23,9 +23,14 @@ impl Budget {
     pub fn allowed(self, replay: &Replay, gaps: Range<usize>) -> f64 {
         let length_ns =
             replay.arrivals[gaps.end].received_ns - replay.arrivals[gaps.start].received_ns;
+        self.allowed_in(gaps.len(), Duration::from_nanos(length_ns))
+    }
+
+    /// How many mistakes it allows among so many heartbeats or responses, which took so long.
+    pub fn allowed_in(self, count: usize, length: Duration) -> f64 {
         let allowed = match self {
-            Self::PerHeartbeat(rate) => rate * gaps.len() as f64,
-            Self::PerSecond(rate) => rate * length_ns as f64 / 1e9,
+            Self::PerHeartbeat(rate) => rate * count as f64,
+            Self::PerSecond(rate) => rate * length.as_nanos() as f64 / 1e9,
         };
         // The rounding error of the product must not lose a whole one.
         allowed * (1.0 + 1e-12)
@@ -57,8 +62,8 @@ impl FromStr for Budget {
             }
         };
         budget.ok_or(
-            "give false suspicions per time, from 1/year to 1/second, such as 1/hour or 2/day; or \
-             per heartbeat, between 1e-9 and 0.5, such as 1e-4",
+            "give mistakes per time, from 1/year to 1/second, such as 1/hour or 2/day; or \
+             per heartbeat or request, between 1e-9 and 0.5, such as 1e-4",
         )
     }
 }

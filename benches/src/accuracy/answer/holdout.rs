@@ -129,9 +129,10 @@ impl Holdout {
         let end = replay.gaps().end;
         let splits = SPLITS.map(|percent| {
             let split = (end * percent / 100).max(1);
-            let fixed = match budget.allowed(replay, 0..split).round() as usize {
-                0 => MARGIN * silences::timeout_for(replay, 0..split, 0),
-                allowed => silences::timeout_for(replay, 0..split, allowed),
+            let waits = silences::waits(replay, 0..split);
+            let fixed = match budget.allowed(replay, 0..split).round() as u64 {
+                0 => MARGIN * waits.needed(0),
+                allowed => waits.needed(allowed),
             };
             let fixed = fixed.max(settings.interval).min(settings.timeout_max);
             let allowed = budget.allowed(replay, split..end);

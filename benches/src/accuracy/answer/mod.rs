@@ -5,6 +5,7 @@
 
 pub mod advice;
 pub mod budget;
+pub mod choice;
 pub mod cluster;
 mod confidence;
 pub mod holdout;

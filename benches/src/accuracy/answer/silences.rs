@@ -1,8 +1,8 @@
 //! The silences of a recording, and what a fixed timeout makes of them.
 
 use std::ops::Range;
-use std::time::Duration;
 
+use super::choice::Waits;
 use crate::accuracy::replay::Replay;
 use crate::accuracy::timeline::{self, BINS};
 
@@ -69,20 +69,15 @@ pub fn by_bin(replay: &Replay) -> Vec<f64> {
     bins
 }
 
-/// The shortest timeout that at most `allowed` of these gaps outlast. There must be a gap.
-pub(super) fn timeout_for(replay: &Replay, gaps: Range<usize>, allowed: usize) -> Duration {
-    let mut lengths: Vec<Duration> = gaps.map(|gap| replay.silence(gap)).collect();
-    let place = lengths.len().saturating_sub(allowed.saturating_add(1));
-    *lengths.select_nth_unstable(place).1
-}
-
-/// How many judged silences are longer than `timeout`.
-pub fn longer_than(replay: &Replay, timeout: Duration) -> u64 {
-    replay.gaps().filter(|gap| replay.silence(*gap) > timeout).count() as u64
+/// The silences in these gaps, by which any fixed timeout can be scored.
+pub fn waits(replay: &Replay, gaps: Range<usize>) -> Waits {
+    Waits::new(gaps.map(|gap| replay.silence(gap).as_nanos() as u64))
 }
 
 #[cfg(test)]
 mod tests {
+    use std::time::Duration;
+
     use super::*;
     use crate::accuracy::answer::tests::replay_losing;
 
@@ -101,7 +96,7 @@ mod tests {
             (5.0, Place::WarmUp),
         ];
         assert_eq!(listed, wanted);
-        assert_eq!(longer_than(&replay, Duration::from_millis(200)), 1);
+        assert_eq!(waits(&replay, replay.gaps()).fixed(Duration::from_millis(200)).mistakes, 1);
         let bins = by_bin(&replay);
         assert!(bins[BINS - 1] > 4.9 && bins[BINS / 2 + 8] > 3.0 && bins[BINS / 4] < 0.2);
     }

@@ -80,7 +80,7 @@ fn the_sweep_of_a_fixed_timeout_agrees_with_the_silences() {
         Vec::from_iter(rows.filter(|it| it.kind == measurement::Kind::Fixed).map(|it| it.trial));
     assert!(fixed.len() > 5);
     for trial in &fixed {
-        let longer = silences::longer_than(&replay, Duration::from_secs_f64(trial.setting));
+        let longer = silences::waits(&replay, replay.gaps()).mistakes_at(trial.setting);
         assert_eq!(trial.mistakes, longer, "{trial:?}");
         assert_eq!(trial.marks == Marks::default(), trial.mistakes == 0);
     }

@@ -38,10 +38,12 @@ pub fn other_intervals(intervals_ns: &[u64], interval: Duration) -> Option<Other
 ///
 /// The silences of real links become rarer and rarer as they get longer. If they are still common
 /// at some length and then stop, while clients vanish from the log, the server has probably
-/// disconnected the others.
-pub fn cut_off(server: &Server, interval: Duration) -> Option<Duration> {
+/// disconnected the others. A client that is silent for longer than `limit` counts as vanished.
+pub fn cut_off(server: &Server, interval: Duration, limit: Duration) -> Option<Duration> {
     let ended = || server.beats().iter().filter(|beat| beat.end != End::Never);
-    let longest_ns = ended().filter(|it| it.end == End::Heartbeat).map(|it| it.silence_ns).max()?;
+    let limit_ns = limit.as_nanos() as u64;
+    let within_limit = ended().filter(|it| it.end == End::Heartbeat && it.silence_ns <= limit_ns);
+    let longest_ns = within_limit.map(|it| it.silence_ns).max()?;
     let between = |low: f64, high: f64| {
         let range = low * longest_ns as f64..=high * longest_ns as f64;
         ended()
@@ -52,7 +54,8 @@ pub fn cut_off(server: &Server, interval: Duration) -> Option<Duration> {
     let end_ns = server.beats().last()?.at_ns;
     let vanished = server.beats().iter().filter(|beat| match beat.end {
         End::Never => beat.at_ns + 2 * longest_ns < end_ns,
-        other => other == End::Reconnection,
+        End::Outage => false,
+        End::Heartbeat | End::Reconnection => beat.silence_ns > limit_ns,
     });
     let is_cut = Duration::from_nanos(longest_ns) > interval * 5 / 2
         && longest >= CUT_OFF_MIN.max(shorter / 4)

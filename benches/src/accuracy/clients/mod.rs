@@ -1,12 +1,10 @@
 //! Replays the heartbeats of a server's clients together, through one `PeerSet`.
 //!
 //! [`replay`] scores a detector on such heartbeats, [`doubts`] looks for signs that a log is not
-//! what it seems, [`answer`] chooses a threshold, and [`verdict`] compares the set with a fixed
-//! timeout.
+//! what it seems, and [`answer`] chooses between the set and a fixed timeout.
 
 pub mod answer;
 pub mod doubts;
 pub mod replay;
 #[cfg(test)]
 pub(crate) mod tests;
-pub mod verdict;

@@ -7,6 +7,8 @@ use std::time::Duration;
 use phi_detector::{Config, Heartbeat, PeerSet};
 use recordings::ClientArrival;
 
+use crate::accuracy::answer::choice::{Row, Waits};
+
 /// How the silence after a heartbeat ends. Only the first kind can be a false suspicion.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum End {
@@ -47,15 +49,6 @@ impl Beat {
     pub fn outlasts(&self, timeout: Duration) -> bool {
         self.end == End::Never || Duration::from_nanos(self.silence_ns) >= timeout
     }
-}
-
-/// What a detector did after the warm-up.
-#[derive(Debug, Clone, Copy, PartialEq)]
-pub struct Score {
-    /// The mean timeout in seconds.
-    pub timeout: f64,
-    /// The false suspicions.
-    pub mistakes: u64,
 }
 
 /// All heartbeats that one server receives.
@@ -136,15 +129,17 @@ impl Server {
         self.clients
     }
 
-    /// Passes each heartbeat to `receive`, which returns the timeout for the silence after it.
+    /// Passes each heartbeat to `receive`, which returns the timeout that this `threshold` gives
+    /// for the silence after it.
     ///
     /// # Errors
     ///
     /// The first error of `receive`.
     pub fn score(
         &self,
+        threshold: f64,
         mut receive: impl FnMut(&Beat) -> anyhow::Result<Duration>,
-    ) -> anyhow::Result<Score> {
+    ) -> anyhow::Result<Row> {
         let (mut timeouts, mut mistakes) = (0.0, 0);
         for (place, beat) in self.beats.iter().enumerate() {
             let timeout = receive(beat)?;
@@ -153,7 +148,8 @@ impl Server {
                 mistakes += u64::from(beat.end == End::Heartbeat && beat.outlasts(timeout));
             }
         }
-        Ok(Score { timeout: timeouts / self.judged().len() as f64, mistakes })
+        let timeout = timeouts / self.judged().len() as f64;
+        Ok(Row { threshold: Some(threshold), timeout, mistakes })
     }
 
     /// Scores a `PeerSet`. If the server `disconnects` its suspects, each returns as a new peer.
@@ -166,7 +162,7 @@ impl Server {
         config: Config,
         threshold: f64,
         disconnects: bool,
-    ) -> anyhow::Result<Score> {
+    ) -> anyhow::Result<Row> {
         let mut peers = PeerSet::new(config, threshold)?.disconnects_suspects(disconnects);
         let (mut timeouts, mut mistakes) = (0.0, 0);
         // The deadlines that come before the client's next heartbeat, each with the place of its
@@ -205,28 +201,13 @@ impl Server {
                 deadlines.push(Reverse((deadline, place)));
             }
         }
-        Ok(Score { timeout: timeouts / self.judged().len() as f64, mistakes })
+        let timeout = timeouts / self.judged().len() as f64;
+        Ok(Row { threshold: Some(threshold), timeout, mistakes })
     }
 
-    /// Scores a fixed timeout.
-    pub fn score_fixed(&self, timeout: Duration) -> Score {
-        let mistakes = self.counted().filter(|beat| beat.outlasts(timeout)).count() as u64;
-        Score { timeout: timeout.as_secs_f64(), mistakes }
-    }
-
-    /// The shortest fixed timeout that makes at most so many `mistakes`.
-    pub fn best_fixed(&self, mistakes: u64) -> Duration {
-        let mut silences_ns = Vec::from_iter(self.counted().map(|beat| beat.silence_ns));
-        if mistakes as usize >= silences_ns.len() {
-            return Duration::ZERO;
-        }
-        let (_, longest_ns, _) =
-            silences_ns.select_nth_unstable_by(mistakes as usize, |a, b| b.cmp(a));
-        Duration::from_nanos(*longest_ns + 1)
-    }
-
-    /// The heartbeats after which a suspicion counts as false.
-    fn counted(&self) -> impl Iterator<Item = &Beat> {
-        self.judged().iter().filter(|beat| beat.end == End::Heartbeat)
+    /// The timeout that each silence needs, if a suspicion in it counts as false.
+    pub fn waits(&self) -> Waits {
+        let counted = self.judged().iter().filter(|beat| beat.end == End::Heartbeat);
+        Waits::new(counted.map(|beat| beat.silence_ns + 1))
     }
 }

@@ -1,4 +1,3 @@
-use std::assert_matches;
 use std::time::Duration;
 
 use rand::rngs::Xoshiro256PlusPlus;
@@ -6,9 +5,9 @@ use rand::{RngExt, SeedableRng};
 use recordings::{ClientArrival, ClientLog};
 
 use super::answer::Answer;
-use super::verdict::Choice;
+use crate::accuracy::answer::Question;
 use crate::accuracy::answer::budget::Budget;
-use crate::accuracy::answer::{Basis, Question};
+use crate::accuracy::answer::choice::Row;
 
 const SECOND: Duration = Duration::from_secs(1);
 
@@ -44,15 +43,15 @@ pub(crate) fn answer(log: ClientLog) -> Answer {
 }
 
 #[test]
-fn reconnections_count_in_every_row_but_last_heartbeats_and_outages_do_not() {
+fn absences_last_heartbeats_and_outages_count_in_no_row() {
     let answer = answer(log(|client, time, _| match (client, time as u32) {
         (0..5, 200) => 80.0,
         (5..9, 200) => f64::INFINITY,
         (_, 400) => 6.0,
         _ => 1.0,
     }));
-    assert_eq!((answer.clients, answer.reconnections, answer.outages), (204, 5, 200));
-    assert!(answer.rows.iter().all(|row| row.score.mistakes == 5), "{:?}", answer.rows);
+    assert_eq!((answer.clients, answer.absences, answer.outages), (204, 5, 200));
+    assert!(answer.rows.iter().all(|(row, _)| row.mistakes == 0), "{:?}", answer.rows);
     assert_eq!((answer.cut_off, answer.other_intervals), (None, None));
 }
 
@@ -61,23 +60,20 @@ fn an_outage_is_the_same_with_a_local_client_and_costs_connections_only_with_a_s
 {
     let outage = || log(|client, time, _| if client > 0 && time as u32 == 400 { 6.0 } else { 1.0 });
     assert_eq!(answer(outage()).outages, 199);
-    for row in Answer::new(outage(), &Question::default(), true).unwrap().rows {
-        let is_short = row.threshold.is_none() && row.score.timeout <= 6.0;
-        assert_eq!(row.score.mistakes, if is_short { 199 } else { 0 }, "{row:?}");
+    for (row, _) in Answer::new(outage(), &Question::default(), true).unwrap().rows {
+        let is_short = row.threshold.is_none() && row.timeout <= 6.0;
+        assert_eq!(row.mistakes, if is_short { 199 } else { 0 }, "{row:?}");
     }
 }
 
 #[test]
-fn a_budget_and_a_longest_timeout_are_respected() {
+fn a_budget_per_time_is_for_the_whole_server() {
     let budget = Some(Budget::PerSecond(60.0 / 3_600.0));
     let question = Question { budget, timeout_max: Some(SECOND * 8), ..Question::default() };
-    let answer = Answer::new(log(stalls), &question, false).unwrap();
-    // 200 heartbeats a second, and one false suspicion a minute.
-    assert_eq!((answer.settings.threshold, answer.basis), (4.1, Basis::Calculated));
-    assert!(
-        answer.set(4.1).score.mistakes <= 8 && answer.allowed.is_some_and(|it| it.round() == 8.0)
-    );
-    assert!(answer.rows.iter().all(|row| row.score.timeout <= 8.0));
+    let choice = Answer::new(log(stalls), &question, false).unwrap().choice;
+    // One false suspicion a minute, in the eight minutes after the warm-up.
+    assert_eq!(choice.goal.allowed.round(), 8.0);
+    assert!(choice.advised.mistakes <= 4, "{choice:?}");
 
     let question = Question { timeout_max: Some(SECOND), ..question };
     let refusal = Answer::new(log(stalls), &question, false).unwrap_err().to_string();
@@ -113,27 +109,36 @@ fn the_bounds_of_the_timeout_suit_a_long_interval_and_can_be_given() {
         log.intervals_ns.fill(60_000_000_000);
         log
     };
-    assert_eq!(answer(each_minute()).settings.timeout_max, SECOND * 300);
+    assert_eq!(answer(each_minute()).limit, SECOND * 600);
     let question = Question { timeout_min: Some(SECOND * 200), ..Question::default() };
     let answer = Answer::new(each_minute(), &question, false).unwrap();
-    assert!(answer.rows.iter().all(|row| row.score.timeout >= 200.0));
+    assert!(answer.rows.iter().all(|(row, _)| row.timeout >= 200.0));
 }
 
 #[test]
 fn the_advice_is_never_below_the_shortest_timeout() {
     let question = Question { timeout_min: Some(SECOND * 3), ..Question::default() };
     let answer = Answer::new(log(|_, _, random| 1.0 + random / 10.0), &question, false).unwrap();
-    assert_eq!(answer.verdict.choice, Choice::Fixed(SECOND * 3));
+    assert_eq!((answer.choice.advised.threshold, answer.choice.fixed), (None, SECOND * 3));
 }
 
 #[test]
 fn a_few_silences_make_no_winner() {
     // A set learns to wait for the one client that stalls, and is much faster for the others.
-    let stalling = |share: f64| {
-        answer(log(|client, _, random| if client == 0 && random < share { 20.0 } else { 1.0 }))
+    let rare = log(|client, _, random| if client == 0 && random < 0.015 { 20.0 } else { 1.0 });
+    let question = Question { budget: Some(Budget::PerHeartbeat(6e-5)), ..Question::default() };
+    let Answer { choice, rows, .. } = Answer::new(rare, &question, false).unwrap();
+    let is_faster = |(row, _): &(Row, bool)| {
+        row.mistakes <= choice.goal.target() && 2.0 * row.timeout < choice.advised.timeout
     };
-    let rare = stalling(0.015);
-    let best_set = rare.set(rare.verdict.threshold).score;
-    assert!(rare.verdict.fixed.as_secs_f64() > 1.1 * best_set.timeout, "{rare:?}");
-    assert_matches!(rare.verdict.choice, Choice::Fixed(_), "{rare:?}");
+    assert!(rows.iter().any(is_faster), "{rows:?}");
+    assert_eq!(choice.advised.threshold, None, "{choice:?}");
+}
+
+#[test]
+fn a_present_timeout_that_is_just_enough_is_kept() {
+    let present = Duration::from_millis(1_200);
+    let question = Question { timeout_max: Some(present), ..Question::default() };
+    let answer = Answer::new(log(|_, _, random| 1.0 + random / 10.0), &question, false).unwrap();
+    assert_eq!(Some(answer.choice.advised), answer.choice.present);
 }

@@ -33,11 +33,11 @@ pub struct Arguments {
     #[arg(long, value_name = "FILE")]
     pub(super) trace: Vec<PathBuf>,
 
-    /// The --trace is a log of requests, with their times and response times in any order. Prints
-    /// how many of them each timeout would cancel, and writes no report
+    /// The --trace is a log of requests, with their times and response times in any order. Advises
+    /// a timeout, prints how many requests each would cancel, and writes no files
     #[arg(long, requires = "trace", conflicts_with_all = [
-        "traces", "clients", "disconnects", "interval", "detectors", "out", "budget", "timeout_max",
-        "timeout_min", "seed", "quick", "ablations", "asking",
+        "traces", "clients", "disconnects", "interval", "detectors", "out", "timeout_min",
+        "seed", "quick", "ablations", "asking",
     ])]
     pub(super) requests: bool,
 
@@ -58,8 +58,9 @@ pub struct Arguments {
     )]
     pattern: Option<Pattern>,
 
-    /// The values of `status` that count, such as 200,204. Any other row is a loss on a link, and
-    /// is skipped in a log of clients or requests [default: plain words such as up and down]
+    /// The values of `status` that count, such as 200,204. Any other row is a loss on a link,
+    /// is skipped in a log of clients, and is a failure in a log of requests [default: plain words
+    /// such as up and down]
     #[arg(long, value_name = "LIST", value_delimiter = ',', requires = "trace")]
     ok: Vec<String>,
 
@@ -111,15 +112,16 @@ pub struct Arguments {
     #[arg(long, value_name = "DIR", default_value = "accuracy-report")]
     pub(super) out: PathBuf,
 
-    /// The rate of false suspicions that you accept: per time, such as 1/hour or 1/day, or per
-    /// heartbeat, from 1e-9 to 0.5. The report advises settings for it [default: keep the default
-    /// threshold, 5, which stands for 1e-5; for the clients of a server, 4]
+    /// The rate of false suspicions or cancelled requests that you accept: per time, such as 1/hour
+    /// or 1/day, or per heartbeat or request, from 1e-9 to 0.5. The report advises settings for it
+    /// [default: keep the default threshold, 5, which stands for 1e-5; for the clients of a server,
+    /// 1e-4; for requests, 0.01]
     #[arg(long, value_name = "RATE")]
     pub(super) budget: Option<Budget>,
 
-    /// The longest timeout of the advised settings, such as 30s [default: for the detector, twice
-    /// the longest silence, from 5 to 50 intervals and at least 5s; for a cluster, 5s; for the
-    /// clients of a server, 50 intervals or 2min, whichever is less, and at least 5 intervals]
+    /// For a server or for requests, your present timeout, with which the advice is compared. For a
+    /// link, the longest timeout of the advised settings, such as 30s [default: for the detector,
+    /// twice the longest silence, from 5 to 50 intervals and at least 5s; for a cluster, 5s]
     #[arg(long, value_name = "TIME", value_parser = timeout)]
     pub(super) timeout_max: Option<Duration>,
 

@@ -9,10 +9,10 @@ use recordings::readable::printable;
 use super::arguments::{Arguments, QUICK_ROWS};
 use crate::accuracy::answer::advice;
 use crate::accuracy::replay::Replay;
-use crate::accuracy::synthetic;
 use crate::accuracy::trace::{
     self, Calendar, ClientLog, Loaded, Reading, Recording, Trace, TraceError,
 };
+use crate::accuracy::{report, synthetic};
 use crate::command_line::shell_word;
 use crate::number::seconds;
 
@@ -104,15 +104,15 @@ fn how(loaded: &Loaded) -> Option<String> {
     }
 }
 
-/// For each log of requests, how it was read and its table of timeouts.
+/// For each log of requests, how it was read and its report.
 pub(super) fn requests(arguments: &Arguments) -> anyhow::Result<String> {
     let mut parts = Vec::new();
     for file in &arguments.trace {
         let (log, reading) =
             recordings::load_requests(file, &arguments.hints()).map_err(with_command)?;
-        let table = crate::requests::table(log.requests)
+        let answer = crate::requests::Answer::new(log.requests, &arguments.question())
             .with_context(|| printable(&file.to_string_lossy()))?;
-        parts.push(described(file, Some(log.how), reading) + &table);
+        parts.push(described(file, Some(log.how), reading) + &report::requests::terminal(&answer));
     }
     Ok(parts.join("\n"))
 }
@@ -124,7 +124,7 @@ fn with_command(error: TraceError) -> anyhow::Error {
 }
 
 /// The command of this run, with `options` in place of those that have the same names.
-pub(super) fn command_with(options: &str) -> String {
+fn command_with(options: &str) -> String {
     let names = Vec::from_iter(options.split(' ').filter(|word| word.starts_with("--")));
     let mut words = std::env::args_os().map(|word| word.to_string_lossy().into_owned());
     let mut command = Vec::new();

@@ -13,7 +13,7 @@ use rayon::prelude::*;
 
 pub use self::arguments::Arguments;
 use self::arguments::QUICK_ROWS;
-use self::input::{Input, Source, command_with, input, replay};
+use self::input::{Input, Source, input, replay};
 use super::answer::budget::Budget;
 use super::answer::{Advice, Answer, Question};
 use super::bootstrap::Draws;
@@ -134,9 +134,6 @@ fn report_on_server(
         print("--quick, --ablations and --detectors have no effect on the log of a server.\n")?;
     }
     print(&report::clients::terminal(&answer))?;
-    if let Some(option) = report::clients::longer_limit(&answer) {
-        print(&format!("    {}\n", command_with(&option)))?;
-    }
     report::clients::write(&answer, read, &command(added), &arguments.out)?;
     print(&format!("\nThe curves are in {}.\n", arguments.out.join("report.html").display()))
 }

@@ -5,6 +5,7 @@
 
 mod advice;
 mod aggregate;
+mod choice;
 pub mod clients;
 mod conclusion;
 mod csv;
@@ -16,6 +17,7 @@ mod page;
 mod phrases;
 mod plot;
 mod recording;
+pub(crate) mod requests;
 mod results;
 mod settings;
 pub mod terminal;

@@ -2,6 +2,7 @@
 
 use std::time::Duration;
 
+use crate::accuracy::answer::choice::Waits;
 use crate::accuracy::answer::measurement::{Kind, Row};
 use crate::number::{grouped, seconds, short};
 
@@ -24,7 +25,15 @@ pub(super) fn mistakes(count: u64, rate: f64) -> String {
     }
 }
 
-pub(super) fn hourly(rate: f64) -> String {
+/// The same for a fixed timeout of any length, in a recording of this `length`, both in seconds.
+pub(super) fn of_fixed(waits: &Waits, length: f64) -> impl Fn(f64) -> String {
+    move |timeout| {
+        let count = waits.mistakes_at(timeout);
+        mistakes(count, count as f64 * 3_600.0 / length)
+    }
+}
+
+fn hourly(rate: f64) -> String {
     if rate < 1_000.0 { short(rate) } else { grouped(rate.round() as usize) }
 }
 

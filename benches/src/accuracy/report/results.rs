@@ -36,16 +36,20 @@ pub(super) fn table(entries: &[Entry]) -> Block {
     let names = ["detector", "mean timeout", "crash detected after", "false suspicions"];
     let rows = [names.map(String::from)].into_iter().chain(listed().map(Entry::cells));
     let rows = rows.map(Vec::from).collect();
-    match listed().position(|entry| entry.is_advised) {
-        Some(place) => Block::MarkedTable(rows, 1 + place),
-        None => Block::Table(rows),
-    }
+    let advised = listed().position(|entry| entry.is_advised);
+    Block::MarkedTable(rows, 1 + advised.unwrap_or_default())
 }
 
 /// The points of each detector, and the stops of the slider. At each stop, the readout picks the
 /// slowest point of each detector that waits no longer. The page opens at the advice, or else at
-/// `start`, with the detectors of the table and those in `shown`.
-pub(super) fn chart(entries: &[Entry], shown: &[&str], start: f64) -> Value {
+/// `start`, with the detectors of the table and those in `shown`. `of_fixed` gives the false
+/// suspicions of a fixed timeout, so that each point can be compared with one of its own length.
+pub(super) fn chart(
+    entries: &[Entry],
+    shown: &[&str],
+    start: f64,
+    of_fixed: impl Fn(f64) -> String,
+) -> Value {
     let mut sorted = Vec::from_iter(entries.iter().map(|entry| (rounded(entry.timeout), entry)));
     sorted.retain(|(timeout, _)| *timeout > 0.0 && timeout.is_finite());
     // The readout picks the last of those with the same timeout.
@@ -70,7 +74,12 @@ pub(super) fn chart(entries: &[Entry], shown: &[&str], start: f64) -> Value {
     if stops.is_empty() {
         stops.extend(&sorted);
     }
-    stops.dedup_by_key(|(timeout, _)| *timeout);
+    let end = slider_end(entries, start);
+    stops.truncate(stops.partition_point(|(timeout, _)| *timeout <= end).max(1));
+    // Of those with the same label, the slider keeps the advice, or else the slowest.
+    let same_labels = stops.chunk_by(|(_, one), (_, other)| one.cells[1] == other.cells[1]);
+    let kept = same_labels.filter_map(|same| same.iter().max_by_key(|(_, entry)| entry.is_advised));
+    let stops = Vec::from_iter(kept.copied());
     let start = entries.iter().find(|entry| entry.is_advised).map_or(start, |it| it.timeout);
     let stop = |(at, entry): &&(f64, &Entry)| {
         let pick = |id| points(id).take_while(|(timeout, _)| timeout <= at).count().checked_sub(1);
@@ -82,6 +91,7 @@ pub(super) fn chart(entries: &[Entry], shown: &[&str], start: f64) -> Value {
             "timeout": timeout,
             "rate": rounded(entry.rate),
             "cells": entry.cells(),
+            "ofFixed": (entry.detector.0 != fixed::SPEC.name).then(|| of_fixed(entry.timeout)),
             "marks": entry.marks.hex(),
             "inTable": entry.in_table,
             "isAdvised": entry.is_advised,
@@ -102,6 +112,15 @@ pub(super) fn chart(entries: &[Entry], shown: &[&str], start: f64) -> Value {
         "stops": Value::from_iter(stops.iter().map(stop)),
         "start": stops.partition_point(|(at, _)| *at <= rounded(start)).saturating_sub(1),
     })
+}
+
+/// Beyond the table, the `start`, and some room after the first fixed timeout without a mistake, a
+/// setting only waits longer.
+fn slider_end(entries: &[Entry], start: f64) -> f64 {
+    let flawless = entries.iter().filter(|it| it.detector.0 == fixed::SPEC.name && it.rate == 0.0);
+    let flawless = flawless.map(|it| it.timeout).fold(f64::INFINITY, f64::min);
+    let listed = entries.iter().filter(|it| it.in_table).map(|it| it.timeout);
+    rounded(listed.chain(start.is_finite().then_some(start)).fold(3.0 * flawless, f64::max))
 }
 
 /// Six significant digits keep the file small.

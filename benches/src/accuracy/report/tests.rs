@@ -4,14 +4,15 @@ use std::time::Duration;
 
 use rand::rngs::Xoshiro256PlusPlus;
 use rand::{RngExt, SeedableRng};
-use recordings::{ClientArrival, ClientLog};
+use recordings::{ClientArrival, ClientLog, Request};
 use serde_json::Value;
 
 use super::settings::in_rust;
-use super::{clients, measurement, page, results, terminal};
+use super::{clients, measurement, page, phrases, requests, results, terminal};
 use crate::accuracy::answer::budget::Budget;
+use crate::accuracy::answer::choice::Choice;
 use crate::accuracy::answer::tests::replay;
-use crate::accuracy::answer::{Advice, Question};
+use crate::accuracy::answer::{Advice, Question, silences};
 use crate::accuracy::bootstrap::Draws;
 use crate::accuracy::clients::answer::Answer;
 
@@ -75,6 +76,18 @@ fn assert_agreement(
         let written = written.replace(',', "").replace("none", "0");
         assert_eq!(written, count(point).to_string(), "{point}");
     }
+    for point in
+        detectors.iter().filter(|it| it["isFixed"] == false).flat_map(|it| items(&it["points"]))
+    {
+        let written = point["ofFixed"].as_str().unwrap().split(' ').next().unwrap();
+        let written: usize = written.replace(',', "").replace("none", "0").parse().unwrap();
+        let at = number(&point["timeout"]);
+        assert!(
+            (outlasting(at * 1.000_01)..=outlasting(at * 0.999_99)).contains(&written),
+            "{point}"
+        );
+    }
+    assert!(stops.array_windows().all(|[one, next]| one["label"] != next["label"]));
     for stop in stops {
         let (at, picked) = (number(&stop["timeout"]), readout(stop));
         assert!(picked.iter().all(|(_, point)| number(&point["timeout"]) <= at));
@@ -86,9 +99,7 @@ fn assert_agreement(
     }
 
     let rings = Vec::from_iter(points().filter(|point| point["isAdvised"] == true));
-    let Some(marked) = table[2].as_u64() else {
-        return assert!(rings.is_empty() && !printed.contains("let "), "{printed}");
-    };
+    let marked = table[2].as_u64().expect(printed);
     assert_eq!(rings.len(), 1, "{printed}");
     assert_eq!(rings[0]["cells"], table[1][marked as usize]);
     let opened = readout(&stops[number(&chart["start"]) as usize]);
@@ -125,7 +136,12 @@ fn table_chart_readout_and_advice_agree_on_links() {
         let advice = Advice::new(&replay, &question(random, interval_ms), &draws);
         fixed += u32::from(advice.fixed.is_some());
         let table = page::blocks(&measurement::table(&replay, &advice));
-        let chart = results::chart(&measurement::entries(&replay, &advice), &[], f64::INFINITY);
+        let chart = results::chart(
+            &measurement::entries(&replay, &advice),
+            &[],
+            f64::INFINITY,
+            phrases::of_fixed(&silences::waits(&replay, replay.gaps()), replay.judged_length()),
+        );
         let printed =
             terminal::measurement(&replay, &advice) + &terminal::settings(&replay, &advice);
         let outlasting = |timeout| {
@@ -136,32 +152,111 @@ fn table_chart_readout_and_advice_agree_on_links() {
     assert!((10..140).contains(&fixed), "both kinds of advice are tested: {fixed}");
 }
 
+/// The log of a few clients, and the start and the length of each silence in it.
+fn server(
+    random: &mut impl RngExt,
+    interval_ms: u64,
+    beats: usize,
+) -> (ClientLog, Vec<(u64, f64)>) {
+    let clients = random.random_range(5..15);
+    let (mut arrivals, mut silences) = (Vec::new(), Vec::new());
+    for client in 0..clients {
+        let delays = (0..).zip(delays(random, beats, interval_ms));
+        let at = |(seq, delay): (u64, Option<u64>)| {
+            Some((seq * 1_000_000 + u64::from(client) * 40_000) * interval_ms + delay?)
+        };
+        let times = Vec::from_iter(delays.filter_map(at));
+        silences.extend(times.array_windows().map(|&[a, b]| (a, (b - a) as f64 / 1e9)));
+        arrivals.extend(times.iter().map(|&at_ns| ClientArrival { at_ns, client }));
+    }
+    arrivals.sort_by_key(|arrival| arrival.at_ns);
+    let intervals_ns = vec![interval_ms * 1_000_000; clients as usize];
+    (ClientLog { name: "server".into(), how: "table".into(), arrivals, intervals_ns }, silences)
+}
+
 #[test]
 fn table_chart_readout_and_advice_agree_on_servers() {
-    let mut advised = 0;
     for seed in 0..150 {
         let random = &mut Xoshiro256PlusPlus::seed_from_u64(seed);
-        let (interval_ms, clients) = (one_of(random, &[1_000, 10_000]), random.random_range(5..15));
-        let (mut arrivals, mut silences) = (Vec::new(), Vec::new());
-        for client in 0..clients {
-            let delays = (0..).zip(delays(random, 80, interval_ms));
-            let at = |(seq, delay): (u64, Option<u64>)| {
-                Some((seq * 1_000_000 + u64::from(client) * 40_000) * interval_ms + delay?)
-            };
-            let times = Vec::from_iter(delays.filter_map(at));
-            silences.extend(times.array_windows().map(|&[a, b]| (a, (b - a) as f64 / 1e9)));
-            arrivals.extend(times.iter().map(|&at_ns| ClientArrival { at_ns, client }));
-        }
-        arrivals.sort_by_key(|arrival| arrival.at_ns);
-        let intervals_ns = vec![interval_ms * 1_000_000; clients as usize];
-        let log = ClientLog { name: "server".into(), how: "table".into(), arrivals, intervals_ns };
+        let interval_ms = one_of(random, &[1_000, 10_000]);
+        let (log, mut silences) = server(random, interval_ms, 80);
         let answer = Answer::new(log, &question(random, interval_ms), true).unwrap();
-        advised += u32::from(answer.advised().is_some());
-        silences.retain(|(from_ns, _)| u128::from(*from_ns) >= answer.warm_up.as_nanos());
+        silences.retain(|(from_ns, length)| {
+            u128::from(*from_ns) >= answer.warm_up.as_nanos()
+                && *length <= answer.limit.as_secs_f64()
+        });
         let outlasting = |timeout| silences.iter().filter(|(_, length)| *length > timeout).count();
         let (view, printed) = (clients::view(&answer), clients::terminal(&answer));
         let hours = answer.judged_length() / 3_600.0;
         assert_agreement(&view["measurement"][0], &view["chart"], &printed, hours, outlasting);
     }
-    assert!((10..140).contains(&advised), "logs with and without advice are tested: {advised}");
+}
+
+/// Asks for ever stricter budgets. `answer` returns the choice and what is printed. Returns how
+/// often a threshold was advised.
+fn assert_one_rule(
+    present: Option<Duration>,
+    answer: impl Fn(&Question) -> (Choice, String),
+) -> u32 {
+    let (mut before, mut thresholds) = (u64::MAX, 0);
+    for rate in [0.1, 3e-2, 1e-2, 3e-3, 1e-3, 1e-5] {
+        let budget = Some(Budget::PerHeartbeat(rate));
+        let (choice, printed) =
+            answer(&Question { budget, timeout_max: present, ..Question::default() });
+        assert!(choice.advised.mistakes <= before, "{rate} is less accurate: {printed}");
+        assert!(choice.advised.mistakes as f64 <= choice.goal.allowed, "{printed}");
+        let words = Vec::from_iter(printed.split_whitespace()).join(" ");
+        let (first, _) = words.split_once(". let ").expect(&printed);
+        assert!(first.contains("Use a ") || first.contains("Keep your "), "{printed}");
+        assert!(first.contains("as accurate") && !first.contains(". "), "{printed}");
+        assert_eq!(first.contains("your present timeout"), present.is_some(), "{printed}");
+        before = choice.advised.mistakes;
+        thresholds += u32::from(choice.advised.threshold.is_some());
+    }
+    thresholds
+}
+
+#[test]
+fn a_stricter_budget_is_kept_and_never_gets_less_accurate_advice_for_a_server() {
+    let mut thresholds = 0;
+    for seed in 0..20 {
+        let random = &mut Xoshiro256PlusPlus::seed_from_u64(seed);
+        let (mut log, _) = server(random, 1_000, 400);
+        // In half of the logs, one client often stalls, which a set can learn.
+        if seed % 2 == 0 {
+            let mut at_ns = 0;
+            for client in (20..30).cycle().take(4_000) {
+                at_ns += 100_000_000;
+                log.arrivals.push(ClientArrival { at_ns, client });
+            }
+            log.arrivals.retain(|it| it.client != 20 || random.random_bool(0.25));
+            log.arrivals.sort_by_key(|arrival| arrival.at_ns);
+        }
+        let (present, disconnects) = (question(random, 1_000).timeout_max, seed % 4 == 1);
+        thresholds += assert_one_rule(present, |question| {
+            let answer = Answer::new(log.clone(), question, disconnects).unwrap();
+            (answer.choice, clients::terminal(&answer))
+        });
+    }
+    assert!((3..100).contains(&thresholds), "both kinds of advice are tested: {thresholds}");
+}
+
+#[test]
+fn a_stricter_budget_is_kept_and_never_gets_less_accurate_advice_for_requests() {
+    let mut thresholds = 0;
+    for seed in 0..20 {
+        let random = &mut Xoshiro256PlusPlus::seed_from_u64(seed);
+        let (slowdown, tail) = (one_of(random, &[1.0, 20.0]), one_of(random, &[0.05, 0.5]));
+        let request = |place: u64| {
+            let usual_ns = if place > 3_500 { 2e7 * slowdown } else { 2e7 };
+            let response_ns = (usual_ns / random.random_range(1e-4..1f64).powf(tail)) as u64;
+            Request { sent_ns: place * 1_000_000_000, response_ns: Some(response_ns) }
+        };
+        let log = Vec::from_iter((0..4_000).map(request));
+        thresholds += assert_one_rule(question(random, 100).timeout_max, |question| {
+            let answer = crate::requests::Answer::new(log.clone(), question).unwrap();
+            (answer.choice, requests::terminal(&answer))
+        });
+    }
+    assert!((3..100).contains(&thresholds), "both kinds of advice are tested: {thresholds}");
 }

@@ -1,12 +1,14 @@
 //! The report on the log of a server with many clients: its text, and its files.
 
+#[cfg(test)]
+mod tests;
 mod text;
 
 use std::path::Path;
 
 use serde_json::{Value, json};
 
-pub use self::text::longer_limit;
+use super::phrases::of_fixed;
 use super::text::{Block, escaped, markdown, plain, verbatim};
 use super::{ReportError, page, results, write_files};
 use crate::accuracy::clients::answer::Answer;
@@ -14,7 +16,7 @@ use crate::accuracy::clients::answer::Answer;
 /// What the program prints.
 pub fn terminal(answer: &Answer) -> String {
     let recorded = Block::Paragraph(format!("{}: {}", answer.name, text::recorded(answer)));
-    plain(&[recorded]) + &plain(&text::table(answer)) + &plain(&text::advice(answer))
+    plain(&text::advice(answer)) + &plain(&[recorded]) + &plain(&text::table(answer))
 }
 
 /// Writes `report.html` and `summary.md` into `out`. `read` says what was read from the
@@ -27,10 +29,10 @@ pub fn write(answer: &Answer, read: &str, command: &str, out: &Path) -> Result<(
     let summary = format!(
         "# {}\n\n`{command}`\n{}{}{}{}",
         escaped(&answer.name),
-        verbatim(read),
+        markdown(&text::advice(answer), 2),
         markdown(&[Block::Paragraph(text::recorded(answer))], 2),
         markdown(&text::table(answer), 2),
-        markdown(&text::advice(answer), 2)
+        verbatim(read)
     );
     let html = page::with_views("PeerSet against a fixed timeout", &[view(answer)], command, None);
     write_files(out, &[("report.html", html.into_bytes()), ("summary.md", summary.into_bytes())])
@@ -38,12 +40,13 @@ pub fn write(answer: &Answer, read: &str, command: &str, out: &Path) -> Result<(
 
 /// What the page shows.
 pub(super) fn view(answer: &Answer) -> Value {
+    let of_fixed = of_fixed(&answer.waits, answer.judged_length());
     json!({
         "name": answer.name,
         "recorded": text::recorded(answer),
         "readAs": answer.how,
         "measurement": page::blocks(&text::table(answer)),
-        "overview": page::blocks(&text::advice(answer)),
-        "chart": results::chart(&text::entries(answer), &[], f64::INFINITY),
+        "lead": page::blocks(&text::advice(answer)),
+        "chart": results::chart(&text::entries(answer), &[], f64::INFINITY, of_fixed),
     })
 }

@@ -9,6 +9,8 @@ use super::results::{self, Entry, rounded};
 use super::text::Block;
 use super::{Context, advice, aggregate, holdout, measurement, overview, recording, settings};
 use crate::accuracy::answer::{Answer, Replayed, Trial, silences};
+use crate::accuracy::baselines::fixed;
+use crate::accuracy::detector::Spec;
 use crate::accuracy::replay::Replay;
 use crate::accuracy::study::{Origin, Outcome, Study};
 use crate::accuracy::timeline;
@@ -49,19 +51,41 @@ pub(super) fn with_views(
 
 /// Each detector with one setting for all links. Its timeouts are in intervals.
 fn all_recordings(study: &Study, answers: &[(usize, Answer)], context: &Context) -> Value {
+    let words = |rate| short(rate) + " per 1,000 heartbeats";
+    let entry = |spec: &Spec, knob, timeout, rate| {
+        let setting = format!("{} {}", short(knob), spec.knob.unit);
+        // The page shows no detection time for several links.
+        let cells = [setting, short(timeout) + " intervals", String::new(), words(rate)];
+        Entry { detector: (spec.name, spec.label), timeout, rate, cells, ..Entry::default() }
+    };
+    let links = study.long(Nature::Recorded).map(|trace| &study.replays[trace]);
+    let links = Vec::from_iter(links.map(|it| (it.interval(), silences::waits(it, it.gaps()))));
+    let rate_of_fixed = |intervals: f64| {
+        let rates = links.iter().map(|(interval, waits)| {
+            1e3 * waits.mistakes_at(intervals * interval) as f64 / waits.count() as f64
+        });
+        rates.fold(0.0, f64::max)
+    };
+    let mut shown = [&MAIN[..], &context.added].concat();
     let mut entries = Vec::new();
     for outcome @ Outcome { spec, .. } in &study.outcomes {
+        let gets_steps = spec.name != fixed::SPEC.name
+            && shown.contains(&spec.name)
+            && study.outcome(fixed::SPEC.name).is_some();
         for it in aggregate::shared(study, outcome, Nature::Recorded) {
-            let [timeout, detection] =
-                [it.timeout, it.detection].map(|it| short(it) + " intervals");
-            let rate = 1e3 * it.worst_rate;
-            let setting = format!("{} {}", short(it.knob), spec.knob.unit);
-            let cells = [setting, timeout, detection, short(rate) + " per 1,000 heartbeats"];
-            let detector = (spec.name, spec.label);
-            entries.push(Entry { detector, timeout: it.timeout, rate, cells, ..Entry::default() });
+            entries.push(entry(spec, it.knob, it.timeout, 1e3 * it.worst_rate));
+            // Without a step of its own length, a setting could seem to win between two steps.
+            if gets_steps {
+                entries.push(entry(
+                    &fixed::SPEC,
+                    it.timeout,
+                    it.timeout,
+                    rate_of_fixed(it.timeout),
+                ));
+            }
         }
     }
-    let mut shown = [&MAIN[..], &context.added].concat();
+    let start = overview::lead_timeout(study).unwrap_or(10.0);
     if MAIN.iter().all(|name| study.outcome(name).is_none()) {
         shown.extend(study.outcomes.iter().map(|outcome| outcome.spec.name));
     }
@@ -75,7 +99,7 @@ fn all_recordings(study: &Study, answers: &[(usize, Answer)], context: &Context)
         ),
         "measurement": blocks(&overview::recordings(&study.replays, answers)),
         "overview": blocks(&overview::known_detectors(study, context.advice_first)),
-        "chart": results::chart(&entries, &shown, overview::lead_timeout(study).unwrap_or(10.0)),
+        "chart": results::chart(&entries, &shown, start, |at| words(rate_of_fixed(at))),
     })
 }
 
@@ -95,12 +119,14 @@ fn recording(study: &Study, trace: usize, answer: &Answer, context: &Context) ->
     let fixed = Vec::from_iter(advice.fixed.into_iter().flat_map(settings::for_fixed));
     let mut cluster = settings::for_cluster(replay, &advice.cluster);
     cluster.extend(settings::for_builder(replay, &advice.cluster));
+    let waits = silences::waits(replay, replay.gaps());
+    let of_fixed = super::phrases::of_fixed(&waits, replay.judged_length());
     let first_judged_ns = replay.arrivals[replay.first_gap].received_ns;
     json!({
         "name": replay.name,
         "recorded": measurement::recorded(replay),
         "measurement": blocks(&measurement::table(replay, advice)),
-        "chart": results::chart(&entries, &context.added, f64::INFINITY),
+        "chart": results::chart(&entries, &context.added, f64::INFINITY, of_fixed),
         "cluster": blocks(&cluster),
         "bounded": answer.bounded.iter().map(|row| bounded(replay, row)).collect::<Value>(),
         "advisedAt": answer.advised_at,

@@ -37,7 +37,8 @@ function draw() {
     const [name, timeout, , mistakes] = picked?.cells ?? [label, '', '', `measured only from ${points[0]?.cells[1]}`]
     const head = element(row, 'th', { scope: 'row', textContent: name.startsWith(label) ? name : label })
     if (!name.startsWith(label)) element(head, 'small', { textContent: name })
-    for (const textContent of [timeout, points.length > 0 ? mistakes : '']) element(row, 'td', { textContent })
+    const cells = [timeout, points.length > 0 ? mistakes : '', picked?.ofFixed ?? '']
+    for (const textContent of cells) element(row, 'td', { textContent })
   }
   if (view.silences) drawTimeline(byId('timeline'), view, lines.filter(line => line.picked))
 }
