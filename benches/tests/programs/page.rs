@@ -26,6 +26,13 @@ fn move_timeout(browser: &Browser, timeout: &str) -> (String, u64) {
     (found[0].as_str().unwrap().to_owned(), found[1].as_u64().unwrap())
 }
 
+/// Opens the present address afresh.
+fn reopen(browser: &Browser) {
+    let address = browser.run("return location.href");
+    browser.open("about:blank");
+    browser.open(address.as_str().unwrap());
+}
+
 fn choose_recording(browser: &Browser, place: usize) {
     let _ = browser.run(&format!(
         "const select = document.querySelector('select')
@@ -56,6 +63,12 @@ fn the_page_shows_what_a_setting_does() {
     assert_eq!(browser.run(chosen), "all 2 recordings");
     browser.wait_until("document.getElementById('readout').innerText.includes('fixed timeout')");
     assert_eq!(browser.run("return document.body.innerText.includes('pass a log')"), false);
+    // The steps and the last column both have the fixed timeout of exactly each length of φ.
+    let is_like_for_like = "const { detectors, stops } = views[0].chart
+        const [ours, fixed] = detectors
+        return stops.at(-1).timeout < 100 && ours.points.length > 0 && ours.points.every(({ timeout, ofFixed }) =>
+          fixed.points.some(it => it.timeout == timeout && it.cells[3] == ofFixed))";
+    assert_eq!(browser.run(is_like_for_like), true);
     let colours = || {
         browser.run(
             "return [...document.querySelectorAll('.detector')]
@@ -90,6 +103,10 @@ fn the_page_shows_what_a_setting_does() {
     browser.open(address.as_str().unwrap());
     assert_eq!(browser.run(chosen), NAME);
     browser.wait_until("document.getElementById('timeout').ariaValueText == '150 ms'");
+    browser.open("about:blank");
+    browser.open(&address.as_str().unwrap().replace("timeout=0.15", "timeout=0.1501"));
+    browser.wait_until("document.getElementById('timeout').ariaValueText == '150 ms'");
+    assert_eq!(browser.run("return location.href"), address);
     let line = "return document.querySelector('.chosen').getAttribute('x1')";
     let before = browser.run(line);
     assert_eq!(move_timeout(&browser, "500 ms"), ("fixed timeout\t500 ms\tnone *".into(), 0));
@@ -116,8 +133,10 @@ fn the_page_shows_what_a_setting_does() {
         let _ = browser.run(&format!(
             "const slider = document.querySelector('{slider}')
              slider.stepDown()
-             slider.dispatchEvent(new Event('input', {{ bubbles: true }}))"
+             slider.dispatchEvent(new Event('input', {{ bubbles: true }}))
+             slider.dispatchEvent(new Event('change', {{ bubbles: true }}))"
         ));
+        reopen(&browser);
         assert!(settings().contains(wanted), "{}", settings());
     }
     let _ = browser.run("document.getElementById('reset').click()");
@@ -133,6 +152,8 @@ fn the_page_shows_what_a_setting_does() {
     assert_eq!(shown(), "3,3,3");
     let _ = browser.run("document.querySelector('#choices label:last-child').click()");
     assert_eq!(shown(), "4,4,4");
+    reopen(&browser);
+    assert_eq!(shown(), "4,4,4", "the address has the choice of detectors");
     choose_recording(&browser, 2);
     move_timeout(&browser, "5.00 s");
     assert_eq!(shown(), "4,4,4", "the choice of detectors outlasts that of a recording");
@@ -144,10 +165,12 @@ fn the_page_shows_what_a_setting_does() {
          && (document.querySelector('select').selectedIndex == 0) == document.getElementById('of-one').hidden",
     );
 
-    browser.resize(390, 800);
-    for place in [0, 1] {
-        choose_recording(&browser, place);
-        browser.wait_until("document.documentElement.scrollWidth <= 390");
+    for width in [1_100, 1_190, 390] {
+        browser.resize(width, 800);
+        for place in [0, 1] {
+            choose_recording(&browser, place);
+            browser.wait_until(&format!("document.documentElement.scrollWidth <= {width}"));
+        }
     }
     for dark in [false, true] {
         browser.prefer_dark(dark);
@@ -180,6 +203,7 @@ fn the_log_of_a_server_gets_one_table_and_one_chart() {
     let Some(browser) = Browser::start() else { return };
     browser.open(&format!("file://{out}/report.html"));
     assert_eq!(browser.run("return document.images.length"), 0);
+    browser.wait_until("document.querySelector('#lead strong').innerText.startsWith('Use a fixed timeout of 5.10 s')");
     let count = |name| browser.run(&format!("return document.querySelectorAll('{name}').length"));
     assert_eq!([".curve", ".point", ".advice"].map(count), [1, 5, 1]);
     assert!(count(".tick").as_u64().unwrap() > 1);

@@ -51,8 +51,14 @@ function chooseSettings(row, column) {
   writeBlocks(byId('settings'), settings.text)
 }
 
-// Shows a recording at a timeout, or where it opens if its slider has no such stop.
-function showView(place, timeout) {
+// The place of the value that is nearest to the wanted one.
+function nearest(values, wanted) {
+  const distances = values.map(value => Math.abs(value - wanted))
+  return distances.indexOf(Math.min(...distances))
+}
+
+// Shows a recording with the settings that are nearest to those of the address, or else the advice.
+function showView(place, address = new URLSearchParams()) {
   view = views[place]
   byId('recording').selectedIndex = place
   byId('recorded').textContent = view.recorded
@@ -69,16 +75,20 @@ function showView(place, timeout) {
     box.addEventListener('change', () => {
       choices.set(detector.label, box.checked)
       draw()
+      writeAddress()
     })
   }
-  const wanted = stops.findIndex(stop => stop.timeout === timeout)
+  const [timeout, threshold] = ['timeout', 'threshold'].map(name => Number(address.get(name)))
   byId('timeout').max = stops.length - 1
-  byId('timeout').value = wanted < 0 ? start : wanted
+  byId('timeout').value = timeout > 0 ? nearest(stops.map(stop => stop.timeout), timeout) : start
   byId('of-one').hidden = !view.bounded
   if (view.bounded) {
     byId('limit').max = view.bounded.length - 1
     byId('threshold').max = view.bounded[0].length - 1
-    chooseSettings(...view.advisedAt)
+    const row = view.bounded.findIndex(([{ limit }]) => limit === address.get('limit'))
+    const thresholds = view.bounded[0].map(it => it.threshold)
+    const column = threshold > 0 ? nearest(thresholds, threshold) : view.advisedAt[1]
+    chooseSettings(row < 0 ? view.advisedAt[0] : row, column)
   }
   draw()
 }
@@ -86,12 +96,24 @@ function showView(place, timeout) {
 function readAddress() {
   const address = new URLSearchParams(location.hash.slice(1))
   const place = views.findIndex(({ name }) => name === address.get('recording'))
-  showView(Math.max(place, 0), Number(address.get('timeout')))
+  choices.clear()
+  for (const label of address.getAll('show')) choices.set(label, true)
+  for (const label of address.getAll('hide')) choices.set(label, false)
+  showView(Math.max(place, 0), address)
+  // The address must not name a setting that the page does not show.
+  if (location.hash) writeAddress()
 }
 
 function writeAddress() {
   const timeout = view.chart.stops[byId('timeout').value]?.timeout
-  history.replaceState(null, '', `#${new URLSearchParams({ recording: view.name, timeout })}`)
+  const address = new URLSearchParams({ recording: view.name, timeout })
+  if (view.bounded) {
+    const { threshold, limit } = view.bounded[byId('limit').value][byId('threshold').value]
+    address.set('threshold', threshold)
+    address.set('limit', limit)
+  }
+  for (const [label, shown] of choices) address.append(shown ? 'show' : 'hide', label)
+  history.replaceState(null, '', `#${address}`)
 }
 
 for (const { name } of views) element(byId('recording'), 'option', { textContent: name })
@@ -105,7 +127,11 @@ byId('timeout').addEventListener('change', writeAddress)
 byId('controls').addEventListener('input', () => {
   chooseSettings(byId('limit').valueAsNumber, byId('threshold').valueAsNumber)
 })
-byId('reset').addEventListener('click', () => chooseSettings(...view.advisedAt))
+byId('controls').addEventListener('change', writeAddress)
+byId('reset').addEventListener('click', () => {
+  chooseSettings(...view.advisedAt)
+  writeAddress()
+})
 addEventListener('resize', draw)
 addEventListener('hashchange', readAddress)
 readAddress()
