@@ -68,27 +68,47 @@ fn each_state_is_as_the_reference_says() {
     }
 }
 
-/// The voters give no verdict on such a member, so it is not cut off.
+/// Makes the next write of the agent's state hang: it goes to a FIFO that nobody reads.
+fn hang_the_disk(agent: &Agent) {
+    let (fifo, temporary) = (agent.dir().join("fifo"), agent.dir().join("data/state.tmp"));
+    assert!(Command::new("mkfifo").arg(&fifo).status().expect("there is mkfifo").success());
+    eventually("a moment without a write", || std::fs::hard_link(&fifo, &temporary).is_ok());
+}
+
+/// The voters give no verdict on a member whose disk hangs, so it is not cut off.
+fn assert_does_not_know_the_holder(holder: &Agent, hung: &Agent) {
+    let mut held = holder.connect();
+    held.write_all(b"POST /v1/leases/job?id=x HTTP/1.1\r\nHost: localhost\r\n\r\n")
+        .expect("the agent reads");
+    eventually("the agent is behind, but in contact", || {
+        status(hung, &["holder", "job"]) == 69 && hung.get("/v1/self")["cut_off"] == false
+    });
+    assert_eq!(hung.status("GET", "/v1/leases/job"), (503, "isolated".to_owned()));
+    assert_eq!(hung.get("/v1/leases")["last_known"], true);
+    assert_eq!(status(hung, &["lease", "list"]), 69);
+    assert_eq!(status(hung, &["lease", "check", "job"]), 1);
+}
+
 #[test]
 fn an_agent_whose_disk_hangs_does_not_call_a_lease_free() {
     let n1 = Agent::start("n1", None, &["--voters", "n1"]);
     let n2 = Agent::start("n2", Some(&n1), &[]);
-    eventually("n2 has a view", || status(&n2, &["holder", "job"]) == 1);
-    // A write to a FIFO blocks, because nobody reads it.
-    let (fifo, temporary) = (n2.dir().join("fifo"), n2.dir().join("data/state.tmp"));
-    assert!(Command::new("mkfifo").arg(&fifo).status().expect("there is mkfifo").success());
-    eventually("a moment without a write", || std::fs::hard_link(&fifo, &temporary).is_ok());
-
-    let mut held = n1.connect();
-    held.write_all(b"POST /v1/leases/job?id=x HTTP/1.1\r\nHost: localhost\r\n\r\n")
-        .expect("the agent reads");
-    eventually("n2 is behind, but in contact", || {
-        status(&n2, &["holder", "job"]) == 69 && n2.get("/v1/self")["cut_off"] == false
+    eventually("n2 has a current view", || {
+        n2.get("/v1/self")["quorum"] == true && status(&n2, &["holder", "job"]) == 1
     });
-    assert_eq!(n2.status("GET", "/v1/leases/job"), (503, "isolated".to_owned()));
-    assert_eq!(n2.get("/v1/leases")["last_known"], true);
-    assert_eq!(status(&n2, &["lease", "list"]), 69);
-    assert_eq!(status(&n2, &["lease", "check", "job"]), 1);
+    hang_the_disk(&n2);
+    assert_does_not_know_the_holder(&n1, &n2);
+}
+
+#[test]
+fn an_agent_whose_disk_hangs_before_the_bootstrap_does_not_call_a_lease_free() {
+    let voters = ["--voters", "n1,n3"];
+    let n1 = Agent::start("n1", None, &voters);
+    let n2 = Agent::start("n2", Some(&n1), &[]);
+    eventually("n2 has joined", || status(&n2, &["holder", "job"]) == 1);
+    hang_the_disk(&n2);
+    let _n3 = Agent::start("n3", Some(&n1), &voters);
+    assert_does_not_know_the_holder(&n1, &n2);
 }
 
 /// The core of such an agent takes itself for the first node.

@@ -14,7 +14,9 @@ impl Voting {
         if self.quorum.is_diverged() {
             return VoterContact::default();
         }
-        self.currency.contact(self.knows_of_voters(cx, membership))
+        let contact = self.currency.contact(self.knows_of_voters(cx, membership));
+        let first_view_waits = self.view().is_none() && self.quorum.newest_epoch().is_some();
+        if first_view_waits { contact.without_current_view() } else { contact }
     }
 
     pub(super) fn knows_of_voters(&self, cx: &Context, membership: &Membership) -> bool {

@@ -142,10 +142,11 @@ impl Voter {
     }
 }
 
-/// E2: an observer reports only on an incarnation that it has heard, not on one known from gossip
-/// or from hearing an earlier one.
+/// E2: an observer does not report on an incarnation that it knows only from gossip, or suspect one
+/// because an earlier one is silent. D8: it speaks against a verdict that would end one that it
+/// hears.
 #[test]
-fn an_observer_says_nothing_of_an_incarnation_that_it_never_heard() {
+fn an_observer_never_suspects_an_incarnation_that_it_never_heard() {
     let mut observer = Voter::new();
     let instance = |incarnation| Subject { id: identity(4).id, incarnation };
     assert_eq!(
@@ -155,11 +156,11 @@ fn an_observer_says_nothing_of_an_incarnation_that_it_never_heard() {
     );
     observer.hear(4);
     assert_eq!(observer.poll_reply(instance(Incarnation::FIRST)), Some(Opinion::Trust));
-    assert_eq!(
-        observer.poll_reply(instance(Incarnation::FIRST.next())),
-        None,
-        "another machine, perhaps"
-    );
+    let later = instance(Incarnation::FIRST.next());
+    assert_eq!(observer.poll_reply(later.clone()), Some(Opinion::Trust));
+    let mut replies = (0..500).map(|_| observer.poll_reply(instance(Incarnation::FIRST)));
+    assert_eq!(replies.find(|reply| *reply != Some(Opinion::Trust)), Some(Some(Opinion::Suspect)));
+    assert_eq!(observer.poll_reply(later), None, "another machine, perhaps");
 }
 
 /// D1: two voters are a majority of three. Their messages count only if they send them themselves,

@@ -24,6 +24,10 @@ impl VoterContact {
     /// A node that knows of no voters has none to lose, and no view to miss.
     const NO_VOTERS: Self = Self { in_contact_until: Duration::MAX, current_until: Duration::MAX };
 
+    pub(crate) fn without_current_view(self) -> Self {
+        Self { current_until: Duration::ZERO, ..self }
+    }
+
     pub(crate) fn is_cut_off(self, now: Duration, status: QuorumStatus) -> bool {
         now >= self.in_contact_until
             || matches!(status, QuorumStatus::Isolated | QuorumStatus::Evicted)
