@@ -7,11 +7,10 @@ mod key;
 mod keys;
 mod parse;
 mod peers;
-mod sealer;
+pub(super) mod sealer;
 mod window;
 
 pub use entry::Entry;
 pub use keys::Keys;
 pub use parse::KeysError;
-pub(crate) use sealer::Counts;
 pub use sealer::Sealer;

@@ -35,7 +35,8 @@ mod for_tokio {
     pub(crate) use crate::core::context::is_same_addr;
     #[cfg(feature = "testing")]
     pub(crate) use crate::core::context::rng::Rng;
-    pub(crate) use crate::core::crypto::{Counts, Entry, Keys, KeysError, Sealer};
+    pub(crate) use crate::core::crypto::sealer::Counts;
+    pub(crate) use crate::core::crypto::{Entry, Keys, KeysError, Sealer};
     pub(crate) use crate::core::events::event::Refusal;
     pub(crate) use crate::core::exports::pool;
     pub(crate) use crate::core::lifecycle::own_address::Claim;
