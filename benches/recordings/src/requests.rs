@@ -29,6 +29,8 @@ pub struct Request {
 pub struct RequestLog {
     /// The requests to all hosts, in the order in which they were sent.
     pub requests: Vec<Request>,
+    /// How many more have failed.
+    pub failed: usize,
     /// How the file was read, in one line.
     pub how: String,
 }
@@ -65,7 +67,7 @@ pub(crate) fn read(
     let reading =
         Reading { first_rows: reading::first_rows(&contents), totals, may_be_requests: false };
     let how = format!("{}{}", contents.format.name, contents.notes);
-    Ok((RequestLog { requests, how }, reading))
+    Ok((RequestLog { requests, failed: contents.failures.values().sum(), how }, reading))
 }
 
 /// The number of failed requests, and their commonest statuses.

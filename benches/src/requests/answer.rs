@@ -30,16 +30,26 @@ pub(crate) struct Answer {
     pub(crate) warm_up: usize,
     /// The range of each `RequestTimeout`.
     pub(crate) range: RangeInclusive<Duration>,
+    /// The requests that a timeout may have ended when the log was recorded, if they alone exceed
+    /// the budget. They have failed, have no response, or took as long as the present timeout.
+    pub(crate) cut_off: Option<usize>,
 }
 
 impl Answer {
-    pub(crate) fn new(requests: Vec<Request>, question: &Question) -> anyhow::Result<Self> {
+    /// The `failed` requests are not among the `requests`.
+    pub(crate) fn new(
+        requests: Vec<Request>,
+        failed: usize,
+        question: &Question,
+    ) -> anyhow::Result<Self> {
         let present = question.timeout_max;
+        let all = requests.len() + failed;
+        let ended = failed + requests.iter().filter(|it| may_have_timed_out(it, present)).count();
         let replay = Replay::concurrent(requests);
         let (waits, warm_up) = (Waits::new(replay.judged_ns()), replay.warm_up());
         ensure!(
             waits.count() > 0,
-            "only the first {} requests, which are the warm-up, have responses; leave out the end \
+            "no request after the first {}, which are the warm-up, has a response; leave out the end \
              of the log with --to",
             grouped(warm_up)
         );
@@ -67,6 +77,15 @@ impl Answer {
         rows.sort_by(|a, b| a.timeout.total_cmp(&b.timeout));
         rows.dedup();
         rows.extend(ours);
-        Ok(Self { rows, choice, waits, warm_up, range })
+        let is_cut_off = ended as f64 / all as f64 > allowed / waits.count() as f64;
+        Ok(Self { rows, choice, waits, warm_up, range, cut_off: is_cut_off.then_some(ended) })
     }
+}
+
+/// Whether a request has no response, or one within 1 % of the present timeout. That is too few
+/// requests to matter unless the timeout has ended them.
+fn may_have_timed_out(request: &Request, present: Option<Duration>) -> bool {
+    request.response_ns.map(Duration::from_nanos).is_none_or(|response| {
+        present.is_some_and(|present| response.abs_diff(present) <= present / 100)
+    })
 }

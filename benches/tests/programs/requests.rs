@@ -117,7 +117,7 @@ fn an_extreme_log_gives_a_table_or_a_refusal() {
         (String::new(), false, "an empty file"),
         (log(0, |_| ""), false, "is the only line"),
         (log(1, |_| "5"), false, "50 are needed"),
-        (log(300, |at| if at < 60 { "5" } else { "" }), false, "only the first 60 requests"),
+        (log(300, |at| if at < 60 { "5" } else { "" }), false, "no request after the first 60"),
         (log(50, |_| "1e300"), false, "line 2"),
         (log(50, |_| "0.000001"), true, "fixed (advised) 1.00 ms 0 %"),
         (log(50, |_| "86400000"), true, "fixed 24.2 h 0 %"),
@@ -148,4 +148,18 @@ fn the_advice_for_a_table_of_round_trips_says_that_it_is_for_heartbeats() {
     };
     assert!(is_cautioned(&log(300, |_| "5")));
     assert!(!is_cautioned(&log(300, |_| "up").replace("rtt_ms", "status")));
+}
+
+#[test]
+fn the_first_sentence_warns_of_a_log_that_the_present_timeout_has_cut_off() {
+    let warning = "If a timeout ended the 100 requests that failed or reached it";
+    let options = "--requests --timeout-max 50ms";
+    let usual = |place: u64| ["20", "23", "31"][place as usize % 3];
+    for timed_out in ["50", ""] {
+        let text = log(3_000, |place| if place % 30 == 7 { timed_out } else { usual(place) });
+        let said = words(&run(&text, options));
+        assert!(said.contains(warning), "{said}");
+    }
+    let said = words(&run(&log(3_000, usual), options));
+    assert!(said.contains("Use a fixed timeout") && !said.contains("If a timeout"), "{said}");
 }

@@ -125,7 +125,7 @@ impl Choice {
         }
         let winners = ours.iter().filter(|row| {
             row.mistakes <= target
-                && ALIKE * row.timeout < fixed.as_secs_f64()
+                && row.timeout <= fixed.as_secs_f64()
                 && is_clearly_faster(row, waits)
         });
         let advised = fastest(winners).unwrap_or(waits.fixed(fixed));
@@ -148,4 +148,20 @@ fn is_clearly_faster(row: &Row, waits: &Waits) -> bool {
     let by_chance = DIFFERENCE_MIN + 3.0 * (2.0 * row.mistakes as f64).sqrt();
     ALIKE * row.timeout < waits.needed(row.mistakes).as_secs_f64()
         && more_mistakes as f64 >= by_chance
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_threshold_that_is_as_fast_and_far_more_accurate_wins() {
+        let waits_ns = [(1_000_000_000, 10_000), (2_000_000_000, 500), (5_000_000_000, 150)];
+        let waits = Waits::new(waits_ns.into_iter().flat_map(|(ns, count)| vec![ns; count]));
+        let goal =
+            Goal { allowed: 200.0, is_default: false, present: None, shortest: Duration::ZERO };
+        let ours = Row { threshold: Some(2.0), timeout: 2.45, mistakes: 22 };
+        let choice = Choice::new(goal, &[ours], &waits, |needed| needed + needed / 4);
+        assert_eq!(choice.advised, ours);
+    }
 }

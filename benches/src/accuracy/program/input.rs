@@ -110,7 +110,7 @@ pub(super) fn requests(arguments: &Arguments) -> anyhow::Result<String> {
     for file in &arguments.trace {
         let (log, reading) =
             recordings::load_requests(file, &arguments.hints()).map_err(with_command)?;
-        let answer = crate::requests::Answer::new(log.requests, &arguments.question())
+        let answer = crate::requests::Answer::new(log.requests, log.failed, &arguments.question())
             .with_context(|| printable(&file.to_string_lossy()))?;
         parts.push(described(file, Some(log.how), reading) + &report::requests::terminal(&answer));
     }

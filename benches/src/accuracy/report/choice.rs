@@ -35,7 +35,8 @@ pub(super) fn first_sentence(choice: &Choice, terms: &Terms) -> String {
     };
     let other = match other {
         Some(Row { threshold: Some(_), timeout, .. }) => {
-            format!("a `{ours}` needs {} on average to be as accurate", seconds(timeout))
+            let timeout = seconds(timeout);
+            format!("the fastest measured `{ours}` that is as accurate waits {timeout} on average")
         }
         Some(fixed) => {
             format!("a fixed timeout needs {} to be as accurate", seconds(fixed.timeout))
@@ -64,7 +65,7 @@ pub(super) fn reasons(choice: &Choice, terms: &Terms) -> String {
     let mut text = if goal.allowed < ALLOWED_MIN {
         format!(
             "The log is too short to confirm {budget}. That takes a log that is {} times as long.",
-            short(ALLOWED_MIN / goal.allowed)
+            times(ALLOWED_MIN / goal.allowed)
         )
     } else {
         format!(
@@ -92,6 +93,10 @@ pub(super) fn reasons(choice: &Choice, terms: &Terms) -> String {
         text += " To compare the advice with your present timeout, give that as --timeout-max.";
     }
     text
+}
+
+fn times(factor: f64) -> String {
+    if factor < 1_000.0 { short(factor) } else { grouped(factor as usize) }
 }
 
 /// What follows the name of a row that has the present timeout.

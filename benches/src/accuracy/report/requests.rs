@@ -1,7 +1,7 @@
 //! The report on a log of requests. It is only printed.
 
 use super::choice::{Terms, first_sentence, mark_of_present, reasons};
-use super::phrases::time;
+use super::phrases::{counted, time};
 use super::settings::in_rust;
 use super::text::{Block, plain};
 use crate::accuracy::answer::choice::Row;
@@ -17,8 +17,16 @@ const TERMS: Terms = Terms {
 
 /// What the program prints.
 pub(crate) fn terminal(answer: &Answer) -> String {
+    let mut lead = first_sentence(&answer.choice, &TERMS);
+    if let Some(count) = answer.cut_off {
+        lead = format!(
+            "If a timeout ended the {} that failed or reached it, that timeout exceeds the \
+             budget, and longer ones cannot be judged on this log. Otherwise: {lead}",
+            counted(count as u64, "request")
+        );
+    }
     plain(&[
-        Block::Lead(first_sentence(&answer.choice, &TERMS)),
+        Block::Lead(lead),
         Block::Rust(code(answer)),
         Block::Paragraph(reasons(&answer.choice, &TERMS)),
         table(answer),

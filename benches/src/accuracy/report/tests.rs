@@ -254,7 +254,7 @@ fn a_stricter_budget_is_kept_and_never_gets_less_accurate_advice_for_requests() 
         };
         let log = Vec::from_iter((0..4_000).map(request));
         thresholds += assert_one_rule(question(random, 100).timeout_max, |question| {
-            let answer = crate::requests::Answer::new(log.clone(), question).unwrap();
+            let answer = crate::requests::Answer::new(log.clone(), 0, question).unwrap();
             (answer.choice, requests::terminal(&answer))
         });
     }

@@ -91,3 +91,10 @@ fn a_short_log_does_not_confirm_a_budget() {
     let said = said(log(stalls), &question);
     assert!(said.contains("The log is too short to confirm your budget"), "{said}");
 }
+
+#[test]
+fn the_first_sentence_names_absences_that_exceed_the_budget() {
+    let naps = |_, _, random: f64| if random < 0.01 { 13.0 } else { 1.0 + random / 100.0 };
+    let said = said(log(naps), &with_present(5.0));
+    assert!(said.starts_with("Apart from ") && said.contains("absences of more than 10"), "{said}");
+}

@@ -73,6 +73,13 @@ fn notes(answer: &Answer) -> Vec<String> {
 /// The first sentence, the code to copy, and the reasons and warnings.
 pub(super) fn advice(answer: &Answer) -> Vec<Block> {
     let mut lead = first_sentence(&answer.choice, &TERMS);
+    if answer.absences as f64 > answer.choice.goal.allowed {
+        lead = format!(
+            "Apart from {} of more than {}, after which the clients returned: {lead}",
+            counted(answer.absences as u64, "absence"),
+            time(answer.limit)
+        );
+    }
     if let Some(length) = answer.cut_off {
         lead = format!(
             "Timeouts longer than {} cannot be judged on this log, so the advice is uncertain: \
