@@ -8,8 +8,9 @@ use crate::published::manual::{line, publish, table};
 use crate::published::raw::{Figures, results, rows};
 
 const PAGE: &str = "docs/compare.md";
-const FILES: [&str; 10] = [
+const FILES: [&str; 11] = [
     "compare/kill/figures.csv",
+    "compare/kill-halved/figures.csv",
     "compare/frontier/figures.csv",
     "compare/frontier-chitchat/figures.csv",
     "compare/lossy/figures.csv",
@@ -161,7 +162,11 @@ fn discarded_runs(figures: &str) -> usize {
 
 #[test]
 fn killed_process() {
-    publish(PAGE, "kill", &by_system("kill", STAGES, Runs::stages));
+    let halved = ["chitchat", "foca", "memberlist"].map(|peer| {
+        let system = format!("{peer}, tuned × 0.5");
+        line([system.clone()].into_iter().chain(Runs::of("kill-halved", &system).stages()))
+    });
+    publish(PAGE, "kill", &(by_system("kill", STAGES, Runs::stages) + &halved.concat()));
 }
 
 #[test]

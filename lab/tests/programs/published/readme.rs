@@ -24,41 +24,48 @@ fn seconds(time: f64) -> String {
     if time < 0.0995 { format!("{time:.3} s") } else { format!("{time:.2} s") }
 }
 
-/// A detector's timeout at one false suspicion in 1,000 heartbeats, in heartbeat intervals.
-fn timeout_of(detector: &str) -> String {
+/// A detector's timeout at one false suspicion in 10,000 heartbeats, in heartbeat intervals.
+fn timeout_of(detector: &str) -> f64 {
     let printed = printed_table("../../benches/results/accuracy/committed/summary.md");
     let row = printed.lines().find(|row| row.starts_with(&format!("| {detector} "))).unwrap();
-    row.split('|').nth(3).unwrap().split_whitespace().next().unwrap().to_owned()
+    row.split('|').nth(4).unwrap().split_whitespace().next().unwrap().parse().unwrap()
 }
 
 #[test]
 fn headline_figures() {
-    let routing_stops = |runs: &Runs| seconds(runs.median("no work median"));
-    let killed = |system: &str| routing_stops(&Runs::of("kill", system));
-    let silent = |system: &str| {
-        let runs = Runs::of("frontier", system);
-        format!("{} at {:.1} kB/s", routing_stops(&runs), runs.median("wire mean") / 1e3)
+    let avoided =
+        |scenario, system: &str| seconds(Runs::of(scenario, system).median("no work median"));
+    let traffic = |system: &str| {
+        format!("{:.1} kB/s", Runs::of("frontier", system).median("wire mean") / 1e3)
     };
-    let rivals = |figure: &dyn Fn(&str) -> String, settings: &str| {
-        let of = |rival| format!("{rival} {}", figure(&format!("{rival}, {settings}")));
+    let rivals = |figure: &dyn Fn(&str) -> String| {
+        let of = |rival| format!("{rival} {}", figure(&format!("{rival}, tuned × 0.5")));
         ["chitchat", "foca", "memberlist"].map(of).join(", ")
     };
-    let detectors = ["original φ", "Cassandra", "Akka", "fixed timeout"];
+    let multiple =
+        |rival| format!("{rival} {:.1} ×", timeout_of(rival) / timeout_of("phi-detector"));
     let rows = [
         (
-            "timeout for one false suspicion in 1,000 heartbeats",
-            format!("{} intervals", timeout_of("phi-detector")),
-            detectors.map(|rival| format!("{rival} {}", timeout_of(rival))).join(", "),
+            "timeout for one false suspicion in 10,000 heartbeats, on eight recorded links on \
+             which all were tuned",
+            "1 ×".into(),
+            ["original φ", "Akka", "Cassandra", "fixed timeout"].map(multiple).join(", "),
         ),
-        ("every node reports a killed process", killed("gossip"), rivals(&killed, "tuned")),
         (
-            "every node reports a host without power",
-            silent("gossip"),
-            rivals(&silent, "tuned × 0.5"),
+            "time until twenty nodes send no requests to a killed process",
+            avoided("kill", "gossip"),
+            rivals(&|system| avoided("kill-halved", system)),
         ),
+        (
+            "the same for a host without power",
+            avoided("frontier", "gossip"),
+            rivals(&|system| avoided("frontier", system)),
+        ),
+        ("traffic of each of those nodes", traffic("gossip"), rivals(&traffic)),
     ];
     let rows = rows.map(|(what, ours, rivals)| line([what.into(), format!("**{ours}**"), rivals]));
-    publish("README.md", "headline", &table(&["lower is better", "ours", "tuned rivals"], rows));
+    let names = ["lower is better", "ours", "rivals, at the fastest settings that we measured"];
+    publish("README.md", "headline", &table(&names, rows));
 }
 
 #[test]
