@@ -18,7 +18,6 @@ use tokio::io::{AsyncBufReadExt as _, AsyncWriteExt as _, BufReader};
 use tokio::net::{TcpListener, TcpStream};
 use tokio::task::JoinHandle;
 use tokio::time::{sleep, timeout};
-use tracing_subscriber::filter::LevelFilter;
 
 const CACHES: usize = 5;
 const KEYS: usize = 200;
@@ -129,7 +128,6 @@ async fn replace_all(
 
 #[tokio::main(flavor = "current_thread")]
 async fn main() -> Result<()> {
-    tracing_subscriber::fmt().with_max_level(LevelFilter::WARN).init(); // the nodes' warnings
     let client = Node::builder("sharded-cache", "client").start_on_thread().await?;
     let pool = client.pool().with_key("cache").build().await?;
     let mut caches = Vec::new();

@@ -18,7 +18,6 @@ use tokio::net::{TcpListener, TcpStream};
 use tokio::sync::mpsc;
 use tokio::task::JoinSet;
 use tokio::time::{sleep, timeout};
-use tracing_subscriber::filter::LevelFilter;
 
 /// More datagrams than this are dropped, as by a full socket buffer.
 const QUEUE_MAX: usize = 256;
@@ -167,7 +166,6 @@ async fn end_the_leader(after: Duration) -> anyhow::Result<()> {
 
 #[tokio::main(flavor = "current_thread")]
 async fn main() -> anyhow::Result<()> {
-    tracing_subscriber::fmt().with_max_level(LevelFilter::WARN).init(); // the nodes' warnings
     let seconds = std::env::args().nth(1).map_or(Ok(3), |seconds| seconds.parse());
     end_the_leader(Duration::from_secs(seconds.context("give a whole number of seconds")?)).await
 }

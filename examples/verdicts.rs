@@ -10,7 +10,6 @@ use anyhow::Context;
 use gossip::faults::{Direction, Fault, LinkFaults};
 use gossip::{Node, Verdict};
 use tokio::time::{interval, sleep, timeout};
-use tracing_subscriber::filter::LevelFilter;
 
 /// A detector that has heard few heartbeats is slow to suspect, so the nodes first run this long.
 const WARM_UP: Duration = Duration::from_secs(5);
@@ -21,7 +20,6 @@ const LIMIT: Duration = Duration::from_secs(30);
 
 #[tokio::main(flavor = "current_thread")]
 async fn main() -> anyhow::Result<()> {
-    tracing_subscriber::fmt().with_max_level(LevelFilter::WARN).init(); // the nodes' warnings
     let data = tempfile::tempdir()?;
     let voter = |name: &str| {
         Node::builder("demo", name)

@@ -39,24 +39,29 @@ enum Role {
         /// start candidates
         #[arg(long)]
         exit_with_parent: bool,
+        /// Do not print the node's warnings
+        #[arg(long)]
+        quiet: bool,
     },
 }
 
 fn main() -> ExitCode {
     stage::exit_status(match Args::parse().role {
         None => interrupt::listen().and_then(|()| tour::play()),
-        Some(Role::Run { member, exit_with_parent }) => {
-            run(&member, exit_with_parent).map(|()| true)
+        Some(Role::Run { member, exit_with_parent, quiet }) => {
+            run(&member, exit_with_parent, quiet).map(|()| true)
         }
     })
 }
 
-fn run(member: &Member, exit_with_parent: bool) -> anyhow::Result<()> {
+fn run(member: &Member, exit_with_parent: bool, quiet: bool) -> anyhow::Result<()> {
     interrupt::exit()?;
     if exit_with_parent {
         fleet::die_with_parent()?;
     }
-    // Show the node's warnings.
-    tracing_subscriber::fmt().with_max_level(LevelFilter::WARN).with_writer(std::io::stderr).init();
+    if !quiet {
+        let warnings = tracing_subscriber::fmt().with_max_level(LevelFilter::WARN);
+        warnings.with_writer(std::io::stderr).init();
+    }
     stage::perform(candidate::run(member))
 }

@@ -127,7 +127,7 @@ impl Tour {
 /// Helpers that the stages share.
 impl Tour {
     fn start(&mut self, index: usize) -> anyhow::Result<()> {
-        let mut args = vec!["run".to_owned(), "--exit-with-parent".to_owned()];
+        let mut args = Vec::from(["run", "--exit-with-parent", "--quiet"].map(String::from));
         args.extend(self.members[index].args());
         self.cast.start(index, &args)
     }

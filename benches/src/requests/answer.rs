@@ -44,7 +44,7 @@ impl Answer {
     ) -> anyhow::Result<Self> {
         let present = question.timeout_max;
         let all = requests.len() + failed;
-        let ended = failed + requests.iter().filter(|it| may_have_timed_out(it, present)).count();
+        let ended = failed + timed_out(&requests, present);
         let replay = Replay::concurrent(requests);
         let (waits, warm_up) = (Waits::new(replay.judged_ns()), replay.warm_up());
         ensure!(
@@ -82,10 +82,11 @@ impl Answer {
     }
 }
 
-/// Whether a request has no response, or one within 1 % of the present timeout. That is too few
-/// requests to matter unless the timeout has ended them.
-fn may_have_timed_out(request: &Request, present: Option<Duration>) -> bool {
-    request.response_ns.map(Duration::from_nanos).is_none_or(|response| {
-        present.is_some_and(|present| response.abs_diff(present) <= present / 100)
-    })
+/// How many requests have no response, or took as long as the present timeout, to within 1 %. The
+/// latter count only if no response took longer.
+fn timed_out(requests: &[Request], present: Option<Duration>) -> usize {
+    let responses = || requests.iter().filter_map(|it| it.response_ns.map(Duration::from_nanos));
+    let cap = present.filter(|&it| responses().all(|response| response <= it + it / 100));
+    let in_time = |response: &Duration| cap.is_none_or(|cap| *response < cap - cap / 100);
+    requests.len() - responses().filter(in_time).count()
 }

@@ -152,7 +152,7 @@ fn the_advice_for_a_table_of_round_trips_says_that_it_is_for_heartbeats() {
 
 #[test]
 fn the_first_sentence_warns_of_a_log_that_the_present_timeout_has_cut_off() {
-    let warning = "If a timeout ended the 100 requests that failed or reached it";
+    let warning = "If the 100 requests that failed or reached your timeout were ended by it";
     let options = "--requests --timeout-max 50ms";
     let usual = |place: u64| ["20", "23", "31"][place as usize % 3];
     for timed_out in ["50", ""] {
@@ -161,5 +161,5 @@ fn the_first_sentence_warns_of_a_log_that_the_present_timeout_has_cut_off() {
         assert!(said.contains(warning), "{said}");
     }
     let said = words(&run(&log(3_000, usual), options));
-    assert!(said.contains("Use a fixed timeout") && !said.contains("If a timeout"), "{said}");
+    assert!(said.contains("Use a fixed timeout") && !said.contains("uncertain"), "{said}");
 }

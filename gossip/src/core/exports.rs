@@ -17,9 +17,9 @@ pub(crate) mod pool {
 }
 
 pub(crate) mod record {
-    pub use crate::core::consensus::quorum::record::{
-        Claim, INITIAL_RECORD, Record, RecordError, Registration,
-    };
+    pub use crate::core::consensus::quorum::record::INITIAL_RECORD;
+    #[cfg(feature = "internals")]
+    pub use crate::core::consensus::quorum::record::{Claim, Record, RecordError, Registration};
 }
 
 pub(crate) mod state {

@@ -20,8 +20,9 @@ pub(crate) fn terminal(answer: &Answer) -> String {
     let mut lead = first_sentence(&answer.choice, &TERMS);
     if let Some(count) = answer.cut_off {
         lead = format!(
-            "If a timeout ended the {} that failed or reached it, that timeout exceeds the \
-             budget, and longer ones cannot be judged on this log. Otherwise: {lead}",
+            "If the {} that failed or reached your timeout were ended by it, that timeout exceeds \
+             the budget, and longer ones cannot be judged on this log, so the advice is uncertain: \
+             {lead}",
             counted(count as u64, "request")
         );
     }

@@ -65,8 +65,9 @@ fn absences_are_reported_and_do_not_change_the_advice() {
         _ => lossy(client, time, random),
     };
     let said = said(log(away), &with_present(1.5));
-    assert!(said.starts_with("Use a fixed timeout of 2.60 s"), "{said}");
-    assert!(said.contains("absences of more than 10.0 s"), "{said}");
+    let wanted = "Apart from 49 absences of more than 10.0 s, after which the clients returned: Use \
+                  a fixed timeout of 2.60 s";
+    assert!(said.starts_with(wanted), "{said}");
 }
 
 #[test]
@@ -90,11 +91,4 @@ fn a_short_log_does_not_confirm_a_budget() {
         Question { budget: Some(Budget::PerSecond(1.0 / 3_600.0)), ..Question::default() };
     let said = said(log(stalls), &question);
     assert!(said.contains("The log is too short to confirm your budget"), "{said}");
-}
-
-#[test]
-fn the_first_sentence_names_absences_that_exceed_the_budget() {
-    let naps = |_, _, random: f64| if random < 0.01 { 13.0 } else { 1.0 + random / 100.0 };
-    let said = said(log(naps), &with_present(5.0));
-    assert!(said.starts_with("Apart from ") && said.contains("absences of more than 10"), "{said}");
 }
