@@ -4,8 +4,8 @@
 //! nginx 1.22.1 for the same requests. `jmeter.csv` has those requests in JMeter's columns, and was
 //! not written by JMeter. `combined.log` is from nginx 1.22.1, and `haproxy.log` from HAProxy
 //! 2.6.12. `k6.csv` is from k6 1.2.3, and has the other metrics only for the first request.
-//! `oha.csv` and `vegeta.csv` have requests of hey in the columns of those programs, which did not
-//! write them.
+//! `oha.csv` is from oha 1.17.0. `vegeta.csv` has requests of hey in vegeta's columns, and was not
+//! written by vegeta.
 
 use std::process::{Command, Output};
 
@@ -42,7 +42,7 @@ fn the_recipes_read_each_programs_output() {
         ("hey.csv", "46.8", 198, 2),
         ("hey.csv", "46.8", 198, 2),
         ("jmeter.csv", "47.0", 198, 2),
-        ("oha.csv", "90.8", 57, 3),
+        ("oha.csv", "52.7", 57, 3),
         ("vegeta.csv", "90.8", 57, 3),
         ("k6.csv", "50.9", 57, 3),
         ("haproxy.log", "49.0", 57, 3),
