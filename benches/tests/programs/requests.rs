@@ -152,7 +152,7 @@ fn the_advice_for_a_table_of_round_trips_says_that_it_is_for_heartbeats() {
 
 #[test]
 fn the_first_sentence_warns_of_a_log_that_the_present_timeout_has_cut_off() {
-    let warning = "If the 100 requests that failed or reached your timeout were ended by it";
+    let warning = "100 requests failed or timed out, which is more than the budget allows";
     let options = "--requests --timeout-max 50ms";
     let usual = |place: u64| ["20", "23", "31"][place as usize % 3];
     for timed_out in ["50", ""] {

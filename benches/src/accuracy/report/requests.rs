@@ -20,8 +20,8 @@ pub(crate) fn terminal(answer: &Answer) -> String {
     let mut lead = first_sentence(&answer.choice, &TERMS);
     if let Some(count) = answer.cut_off {
         lead = format!(
-            "If the {} that failed or reached your timeout were ended by it, that timeout exceeds \
-             the budget, and longer ones cannot be judged on this log, so the advice is uncertain: \
+            "{} failed or timed out, which is more than the budget allows. If a timeout was the \
+             cause, longer timeouts cannot be judged on this log, so the advice is uncertain: \
              {lead}",
             counted(count as u64, "request")
         );
