@@ -4,14 +4,15 @@
 use std::time::Duration;
 
 use gossip::Metadata;
-use gossip::pool::{Filter, Tracker};
+use gossip::pool::{Filter, HOLD_DEFAULT, Tracker};
+use gossip_sim::invariants::pool_rules::PoolRules;
 use gossip_sim::network::Rule;
 use gossip_sim::pool_keeper::PoolKeeper;
 use gossip_sim::scenarios::pools::{
     Cluster, cut, flap, keep_one_path, keep_one_path_one_way, kill,
 };
 use gossip_sim::seeds::seed_range;
-use gossip_sim::{MS, SECOND};
+use gossip_sim::{MS, Nanos, SECOND};
 
 /// Runs a test on clusters of 6 and 20 nodes, with and without voters.
 fn for_each_cluster(test: impl Fn(Cluster)) {
@@ -83,6 +84,50 @@ fn partially_connected_members_stay_if_they_are_half_or_more() {
     let members = cluster.world.hosts[0].node.as_ref().expect("it runs").members();
     assert_eq!(members.filter(|member| member.record.metadata.is_partially_connected()).count(), 5);
     assert_eq!(cluster.pools[0].names().len(), 6);
+}
+
+/// Crashes the last of three partially connected members. After `delay`, two of the four others
+/// drain, so that the three would be more than half. Returns how long after its crash the member
+/// was last in a pool.
+fn crash_before_the_limit_of_half(seed: u64, delay: Nanos) -> Option<Nanos> {
+    let mut cluster = Cluster::new(7, 0, seed);
+    let last = cluster.last();
+    // The last three hosts reach only the first.
+    cluster.set_rules(cut((4..=last).collect(), (1..=last).collect()));
+    cluster.run_for(15 * SECOND);
+    assert!(cluster.pools[..4].iter().all(|pool| pool.names().len() == 4), "{}", cluster.name);
+
+    let mut rules = PoolRules::new(&cluster.world);
+    let (crashed, id) = (cluster.world.now, cluster.world.hosts[last].id.clone());
+    cluster.world.crash(last);
+    let mut offered = None;
+    while cluster.world.now < crashed + 15 * SECOND {
+        if cluster.world.now == crashed + delay {
+            for host in [1, 2] {
+                cluster.world.command(host, |node, now| {
+                    node.set_metadata(now, Metadata::DRAINING, "true").is_ok()
+                });
+            }
+        }
+        cluster.run_for(10 * MS);
+        assert_eq!(rules.update(&cluster.world), None, "{}", cluster.name);
+        if cluster.pools[..last].iter().any(|pool| pool.names().contains(&id)) {
+            offered = Some(cluster.world.now - crashed);
+        }
+    }
+    // The two that still run are only half, so they are kept out.
+    assert_eq!(cluster.pools[0].names().len(), 2, "{}", cluster.name);
+    offered
+}
+
+#[test]
+fn the_limit_of_half_admits_a_crashed_member_only_while_its_record_is_valid() {
+    const VALID: Nanos = 10 * SECOND;
+    for seed in seed_range(0, 3) {
+        let until = crash_before_the_limit_of_half(seed, SECOND).expect("a pool has admitted it");
+        assert!(until <= VALID + HOLD_DEFAULT.as_nanos() as Nanos, "seed {seed}: {until} ns");
+        assert_eq!(crash_before_the_limit_of_half(seed, VALID), None, "seed {seed}");
+    }
 }
 
 #[test]
