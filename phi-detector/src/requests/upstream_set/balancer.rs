@@ -16,7 +16,7 @@ use tokio::time::Instant;
 
 /// The most attempts of one call. A client with few calls needs so many if a third of its upstreams
 /// fail, because it has not met all of those yet.
-const ATTEMPTS_MAX: usize = 5;
+pub(super) const ATTEMPTS_MAX: usize = 5;
 /// With fewer hedges left, the delay is the cautious one.
 const HEDGES_AMPLE: u32 = 4;
 /// A trial needs one hedge for itself, and leaves one for a new fault.

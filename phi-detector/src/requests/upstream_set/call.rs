@@ -2,14 +2,14 @@
 //! polled or dropped.
 
 use super::attempt::{Attempt, CallKind};
-use super::balancer::{Balancer, Repeat};
+use super::balancer::{ATTEMPTS_MAX, Balancer, Repeat};
 use core::future::poll_fn;
 use core::pin::Pin;
 use core::task::{Context, Poll};
 use std::boxed::Box;
 use std::sync::{Mutex, MutexGuard, PoisonError};
 use std::vec::Vec;
-use tokio::time::timeout;
+use tokio::time::{Instant, timeout_at};
 
 /// Returns the first good result or else the last failure, or `None` if there is no upstream.
 /// `may_repeat` picks the failures after which the call may be sent again.
@@ -21,12 +21,13 @@ pub(super) async fn run<K, C: Clone, F: Future>(
     may_repeat: impl Fn(&F::Output) -> bool,
 ) -> Option<F::Output> {
     let (attempt, client) = lock(balancer).first_attempt(kind)?;
-    let (began, mut wait) = (attempt.sent, attempt.delay);
+    let (began, mut deadline) = (attempt.sent, attempt.sent + attempt.delay);
     let mut call = Call { balancer, attempts: Vec::from([attempt]) };
     let attempts = &mut call.attempts;
-    let mut requests = Vec::from([Some(Box::pin(send(client)))]);
+    let mut requests = [const { None }; ATTEMPTS_MAX];
+    requests[0] = Some(Box::pin(send(client)));
     loop {
-        let ended = timeout(wait, poll_fn(|cx| poll_any(&mut requests, cx))).await;
+        let ended = timeout_at(deadline, poll_fn(|cx| poll_any(&mut requests, cx))).await;
         let (repeat, failure) = match ended {
             Ok((at, result)) if !is_unavailable(&result) => {
                 lock(balancer).record_response(attempts, &attempts[at]);
@@ -43,18 +44,18 @@ pub(super) async fn run<K, C: Clone, F: Future>(
         let next = {
             let mut balancer = lock(balancer);
             if let Some(left) = balancer.check_latest(attempts) {
-                wait = left;
+                deadline = Instant::now() + left;
                 continue;
             }
             repeat.and_then(|repeat| balancer.next_attempt(attempts, repeat))
         };
         if let Some((attempt, client)) = next {
-            wait = attempt.delay;
+            deadline = attempt.sent + attempt.delay;
             attempts.push(attempt);
-            requests.push(Some(Box::pin(send(client))));
+            requests[attempts.len() - 1] = Some(Box::pin(send(client)));
         } else if attempts.iter().any(Attempt::is_waiting) {
             // The budget may grow meanwhile. Asking ever less often keeps a long outage cheap.
-            wait = began.elapsed();
+            deadline = Instant::now() + began.elapsed();
         } else {
             attempts.clear();
             return failure;
