@@ -67,7 +67,7 @@ jobs:
     - run: .ci/slow
     - run: .ci/mixed
 
-  # The two commands of the README.
+  # The two commands of the README, and the tests that the second leaves out as costly.
   other-systems:
     strategy:
       fail-fast: false
@@ -88,3 +88,4 @@ jobs:
         key: ${{ github.job }}-${{ runner.os }}-${{ env.RUSTUP_TOOLCHAIN }}-${{ hashFiles('Cargo.*', 'lab/Cargo.*') }}
     - run: cargo run --locked --example cluster -- --help
     - run: cargo test --locked --workspace --no-fail-fast
+    - run: .ci/costly

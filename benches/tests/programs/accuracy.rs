@@ -231,6 +231,7 @@ fn the_same_seed_writes_the_same_numbers() {
 
 /// Wherever it is run, and without the source.
 #[test]
+#[ignore = "costly: .ci/costly runs it"]
 fn its_own_traces_are_built_in() {
     let directory = scratch("built-in");
     let program = directory.join(format!("accuracy{}", std::env::consts::EXE_SUFFIX));

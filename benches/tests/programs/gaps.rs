@@ -37,6 +37,7 @@ fn recording(seed: u64) -> (String, u64) {
 }
 
 #[test]
+#[ignore = "costly: .ci/costly runs it"]
 fn every_detector_and_the_report_finish_on_gaps_from_a_nanosecond_to_a_year() {
     for seed in 0..SEEDS {
         let directory = tempfile::tempdir().unwrap();

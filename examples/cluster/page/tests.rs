@@ -84,6 +84,7 @@ fn close_up_heights(browser: &Browser) -> Vec<f64> {
 }
 
 #[test]
+#[ignore = "costly: .ci/costly runs it"]
 fn the_charts_show_the_level_of_a_silent_node_rise() {
     let Some(browser) = Browser::start() else { return };
     browser.resize(1400, 900);
@@ -137,6 +138,7 @@ fn click(browser: &Browser, label: &str) {
 }
 
 #[test]
+#[ignore = "costly: .ci/costly runs it"]
 fn the_late_write_of_a_paused_holder_is_rejected() {
     let Some(browser) = Browser::start() else { return };
     browser.resize(1400, 900);
@@ -273,6 +275,7 @@ fn the_close_up_keeps_the_silence_in_which_trust_ended(browser: &Browser) {
 }
 
 #[tokio::test]
+#[ignore = "costly: .ci/costly runs it"]
 async fn the_page_needs_no_token_and_text_stays_text() {
     let Some(browser) = Browser::start() else { return };
     browser.resize(1400, 900);
@@ -394,6 +397,7 @@ fn a_killed_holder_does_not_hold_the_lease_again_when_the_majority_returns() {
 }
 
 #[test]
+#[ignore = "costly: .ci/costly runs it"]
 fn a_partition_is_shown_as_the_nodes_report_it() {
     let Some(browser) = Browser::start() else { return };
     let _cluster = show(&browser, 5);
@@ -431,6 +435,7 @@ fn a_partition_is_shown_as_the_nodes_report_it() {
 }
 
 #[test]
+#[ignore = "costly: .ci/costly runs it"]
 fn no_button_moves_and_no_holder_remains_while_all_nodes_are_killed() {
     let Some(browser) = Browser::start() else { return };
     for width in [1280, 390] {

@@ -76,6 +76,7 @@ impl Client {
 }
 
 #[tokio::test]
+#[ignore = "costly: .ci/costly runs it"]
 async fn only_the_client_that_stays_silent_is_disconnected_and_it_can_reconnect() {
     let mut server = Server::start();
     let (mut steady, mut stalling) = (server.connect().await, server.connect().await);
@@ -112,6 +113,7 @@ async fn only_the_client_that_stays_silent_is_disconnected_and_it_can_reconnect(
 }
 
 #[tokio::test]
+#[ignore = "costly: .ci/costly runs it"]
 async fn a_pause_of_the_server_disconnects_no_client() {
     let server = Server::start();
     let mut client = server.connect().await;
@@ -125,6 +127,7 @@ async fn a_pause_of_the_server_disconnects_no_client() {
 }
 
 #[tokio::test]
+#[ignore = "costly: .ci/costly runs it"]
 async fn one_message_may_take_longer_than_the_timeout() {
     let server = Server::start();
     let mut client = server.connect().await;
@@ -139,6 +142,7 @@ async fn one_message_may_take_longer_than_the_timeout() {
 
 /// The page sets no timer, so it does not matter how seldom a hidden tab would run one.
 #[test]
+#[ignore = "costly: .ci/costly runs it"]
 fn a_browser_stays_connected_although_its_page_sends_nothing() {
     let Some(browser) = browser::Browser::start() else { return };
     let server = Server::start();

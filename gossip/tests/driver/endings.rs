@@ -191,6 +191,7 @@ async fn a_number_above_that_of_a_running_member_does_not_end_it() -> Outcome {
 }
 
 #[tokio::test(start_paused = true)]
+#[ignore = "costly: .ci/costly runs it"]
 async fn more_unknown_names_than_there_are_tombstones_all_get_a_verdict() -> Outcome {
     let network = Network::new(1);
     network.set_time_limit(200 * SECOND);

@@ -99,6 +99,7 @@ async fn a_neighbour_that_is_never_heard_delays_ready_by_at_most_ten_intervals()
 }
 
 #[tokio::test(start_paused = true)]
+#[ignore = "costly: .ci/costly runs it"]
 async fn an_old_death_is_not_taken_for_a_current_one_when_the_seeds_reply_late() -> Outcome {
     let network = Network::new(1);
     network.set_time_limit(200 * SECOND);

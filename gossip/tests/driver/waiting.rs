@@ -94,6 +94,7 @@ async fn a_grant_that_no_call_continues_is_released_and_never_adopted() -> Outco
 }
 
 #[tokio::test(start_paused = true)]
+#[ignore = "costly: .ci/costly runs it"]
 async fn a_worker_that_is_cut_off_finds_out_in_a_cluster_of_any_size() -> Outcome {
     for (size, cut) in [(5, 1), (24, 1), (24, 3)] {
         let network = Network::new(1);

@@ -82,6 +82,7 @@ fn each_rule_rings_when_it_must_and_is_silent_otherwise() {
 
 /// Each member is restarted in turn, and then one is killed and replaced under another name.
 #[tokio::test(start_paused = true)]
+#[ignore = "costly: .ci/costly runs it"]
 async fn no_rule_fires_in_a_rollout_or_after_a_replacement() -> Outcome {
     const SCRAPES: usize = 50;
     let mut series = BTreeMap::new();

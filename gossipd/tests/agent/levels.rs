@@ -107,6 +107,7 @@ fn series_have_escaped_names_and_end_when_the_member_leaves_or_is_unreachable() 
 }
 
 #[test]
+#[ignore = "costly: .ci/costly runs it"]
 fn a_voter_is_known_although_it_has_not_returned_after_all_have_crashed() {
     let [mut n1, n2, n3] = Agent::three();
     n1.kill();

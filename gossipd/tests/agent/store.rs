@@ -176,6 +176,7 @@ fn a_killed_sole_voter_leads_again_without_a_grace_period() {
 }
 
 #[tokio::test]
+#[ignore = "costly: .ci/costly runs it"]
 async fn a_voter_that_left_while_the_store_was_down_leads_again_without_a_grace_period() {
     if !skip::kernel::has_subreapers() || !installed("an outage of etcd", EtcdCluster::PROGRAMS) {
         return;

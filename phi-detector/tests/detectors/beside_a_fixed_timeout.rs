@@ -125,6 +125,7 @@ proptest! {
     /// The fixed timeout drops no live client in these scenarios, and reports each crash after
     /// exactly its length.
     #[test]
+    #[ignore = "costly: .ci/costly runs it"]
     fn the_set_is_never_slower_and_hardly_less_accurate(scenario in scenarios()) {
         let runtime = Builder::new_current_thread().enable_time().start_paused(true).build()?;
         let reports = runtime.block_on(run(&scenario));

@@ -27,6 +27,7 @@ fn assert_says(lines: &[&str], phrases: &[&str]) {
 }
 
 #[tokio::test(start_paused = true)]
+#[ignore = "costly: .ci/costly runs it"]
 async fn an_incident_can_be_reconstructed_and_a_healthy_cluster_is_silent() -> Outcome {
     if let Some(log) = output_of_own_process() {
         assert_eq!(lines_of(&log, "healthy"), [""; 0]);
@@ -107,6 +108,7 @@ async fn a_mass_failure_and_a_flapping_member_do_not_flood_the_log() -> Outcome 
 }
 
 #[tokio::test(start_paused = true)]
+#[ignore = "costly: .ci/costly runs it"]
 async fn a_pause_is_logged_and_so_is_the_end_of_each_trouble() -> Outcome {
     if let Some(log) = output_of_own_process() {
         assert!(!log.split("STAGE").next().is_some_and(|start| start.contains("WARN")), "{log}");
@@ -219,6 +221,7 @@ async fn a_configured_lease_length_that_is_not_in_force_is_logged_once() -> Outc
 }
 
 #[tokio::test(start_paused = true)]
+#[ignore = "costly: .ci/costly runs it"]
 async fn a_member_that_keeps_stalling_does_not_flood_its_log() -> Outcome {
     if let Some(log) = output_of_own_process() {
         let mut own = lines_of(&log, "stalls");

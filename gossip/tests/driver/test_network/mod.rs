@@ -38,7 +38,8 @@ pub(crate) fn output_of_own_process() -> Option<String> {
     }
     let name = std::thread::current().name().expect("the name of the test").to_owned();
     let mut second = Command::new(std::env::current_exe().expect("this program"));
-    let output = second.args(["--exact", &name]).env(SECOND_PROCESS, "1").output().expect("starts");
+    second.args(["--include-ignored", "--exact", &name]).env(SECOND_PROCESS, "1");
+    let output = second.output().expect("starts");
     assert!(output.status.success(), "{output:?}");
     Some(String::from_utf8_lossy(&output.stderr).into_owned())
 }

@@ -54,6 +54,7 @@ fn false_suspicions(mut peers: PeerSet<u32>, start: u32) -> u32 {
 }
 
 #[test]
+#[ignore = "costly: .ci/costly runs it"]
 fn the_set_learns_that_its_timeout_is_too_short_unless_it_is_told_that_suspects_stay() {
     let misinformed = false_suspicions(set().disconnects_suspects(false), 300);
     assert!(misinformed > 1_500, "{misinformed}");
