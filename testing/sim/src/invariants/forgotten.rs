@@ -2,6 +2,7 @@
 
 use std::collections::BTreeMap;
 
+use gossip::core::Node;
 use gossip::{Event, Incarnation, NodeId};
 
 use super::check::Check;
@@ -17,11 +18,25 @@ use crate::world::World;
 pub struct ForgottenStayOut {
     /// When each crashed incarnation was first forgotten.
     forgotten: BTreeMap<(NodeId, Incarnation), Nanos>,
+    /// The pauses that each host on a shared CPU had counted at its last step.
+    pauses: BTreeMap<usize, u64>,
 }
 
 impl ForgottenStayOut {
     /// The intervals in which the other running nodes find the member unreachable too.
     const SPREAD: Nanos = 20;
+
+    /// Whether a host's timers are made late, or it has just waited too long for a shared CPU.
+    fn is_short_of_cpu(&mut self, world: &World, host: usize, node: &Node) -> bool {
+        if world.hosts[host].starved > 0 {
+            return true;
+        }
+        if world.cpu.is_none() {
+            return false;
+        }
+        let pauses = node.counters().pauses;
+        self.pauses.insert(host, pauses).is_some_and(|before| pauses > before)
+    }
 }
 
 impl Check for ForgottenStayOut {
@@ -30,10 +45,9 @@ impl Check for ForgottenStayOut {
             self.forgotten.clear();
             return Ok(());
         }
-        if let Some(node) = &world.hosts[host].node
-            && (node.is_overloaded() || world.hosts[host].starved > 0)
-        {
-            for ((id, _), at) in &mut self.forgotten {
+        if let Some(node) = &world.hosts[host].node {
+            let is_slow = self.is_short_of_cpu(world, host, node) || node.is_overloaded();
+            for ((id, _), at) in self.forgotten.iter_mut().filter(|_| is_slow) {
                 if node.member(id).is_some() && !world.hosts[host].suspicions.is_unreachable(id) {
                     *at = world.now;
                 }

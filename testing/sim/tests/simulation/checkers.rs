@@ -342,3 +342,16 @@ fn a_node_that_is_short_of_cpu_time_may_pass_on_a_forgotten_member() {
         run(&scenario, false, &|_| {}).unwrap_or_else(|failure| panic!("{}", failure.what));
     }
 }
+
+/// The same if the nodes are late because they share a CPU. A partition teaches the long timeouts.
+#[test]
+fn a_node_that_waits_for_a_shared_cpu_may_pass_on_a_forgotten_member() {
+    for seed in 1..=6 {
+        let mut scenario = Scenario::calm(seed, 10, 1_000)
+            .with(14, 17, Fault::Net(Rule::Partition(vec![1, 2])))
+            .with(30, 170, Fault::SharedCpu(2 * gossip_sim::MS))
+            .with(90, 160, Fault::Replace { host: 4, spare: 10, same_addr: false });
+        (scenario.spares, scenario.forget_after) = (1, 20);
+        run(&scenario, false, &|_| {}).unwrap_or_else(|failure| panic!("{}", failure.what));
+    }
+}
