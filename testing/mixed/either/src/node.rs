@@ -219,7 +219,10 @@ impl Node {
     }
 
     pub fn counters(&self) -> Counters {
-        Counters(split!(self, node => node.counters().rejected_all(), node.rejected_all()))
+        Counters {
+            rejected: split!(self, node => node.counters().rejected_all(), node.rejected_all()),
+            pauses: split!(self, node => node.counters().pauses, node.pauses()),
+        }
     }
 
     /// The release's cluster time cannot be converted to today's type.
@@ -312,11 +315,14 @@ impl Node {
 
 /// What the simulator asks of a node's counters.
 #[derive(Debug, Clone, Copy)]
-pub struct Counters(u64);
+pub struct Counters {
+    rejected: u64,
+    pub pauses: u64,
+}
 
 impl Counters {
     pub fn rejected_all(&self) -> u64 {
-        self.0
+        self.rejected
     }
 }
 

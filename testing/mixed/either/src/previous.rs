@@ -156,6 +156,10 @@ impl Old {
         self.node.counters().rejected_all()
     }
 
+    pub fn pauses(&self) -> u64 {
+        self.node.counters().pauses
+    }
+
     pub fn view(&self) -> Option<&Arc<View>> {
         self.view.as_ref().map(|(_, view)| view)
     }
