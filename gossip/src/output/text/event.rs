@@ -303,7 +303,7 @@ pub(crate) fn advice(event: &Event) -> Option<&'static str> {
         }
         Event::FoundersMissing { .. } => {
             "start them, each with a data directory and the same initial voters. If they are running, \
-             list them by their exact names (--name)"
+             list them by their exact node names"
         }
         Event::FoundersDiffer { .. } => {
             "give all of them the same list and the same lease length, whose default depends on \
