@@ -73,8 +73,8 @@ pub struct Replay {
 /// Too few heartbeats of the trace are fresh on arrival.
 #[derive(Debug, Clone, PartialEq, Eq, thiserror::Error)]
 #[error(
-    "{name}: only {fresh} of its heartbeats are fresh on arrival, {needed} are needed: \
-     record for longer, or check that seq counts up in send order"
+    "{name}: only {fresh} heartbeats arrive in order, and {needed} are needed: record for longer. \
+     If the file has many more, check that their numbers rise in the order of sending"
 )]
 pub struct TooFewFresh {
     /// The trace's name.
@@ -398,6 +398,7 @@ mod tests {
         let rows: Vec<_> = (0..50u64).map(|i| (i, Some(1_000 - i))).collect();
         let error = Replay::new(&trace(&rows), 0, 1).unwrap_err();
         assert_eq!(error.fresh, 1);
-        assert!(error.to_string().contains("2100 are needed"), "{error}");
+        let complaint = "only 1 heartbeats arrive in order, and 2100 are needed";
+        assert!(error.to_string().contains(complaint), "{error}");
     }
 }

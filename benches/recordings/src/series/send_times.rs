@@ -89,7 +89,10 @@ fn by_interval(
         return Err(Fault::NoSendTimes { found }.at(line));
     };
     let source = if stated_ns.is_some() { "ping's statistics" } else { "--interval" };
-    notes.add(format!("send times from {source}"));
+    notes.add(format!(
+        "send times from {source}, so pauses of the sender do not show (to see them, record \
+         timestamps, as with `ping -D`)"
+    ));
     if format.waits_after_loss && host.records.iter().any(|record| record.delay_ns.is_none()) {
         notes.add("this ping waits after each loss, so outages were longer than they look".into());
     }

@@ -251,6 +251,16 @@ fn what_is_left_out_or_doubtful_is_reported() {
 }
 
 #[test]
+fn a_log_without_timestamps_is_said_to_hide_pauses() {
+    let stamped = [1, 2, 3].map(|n| reply(n, n * 1_000, 5)).concat();
+    let plain = [1, 2, 3].map(|n| format!("64 bytes from db: icmp_seq={n} ttl=57 time=5 ms\n"));
+    for (text, interval_ms, hides_pauses) in [(stamped, 0, false), (plain.concat(), 1_000, true)] {
+        let (_, how) = timing(text, &hints(interval_ms, None));
+        assert_eq!(how.contains("pauses of the sender do not show"), hides_pauses, "{how}");
+    }
+}
+
+#[test]
 fn a_refusal_names_the_cause() {
     let first = reply(1, 9_000, 5);
     for (text, line, complaint) in [
