@@ -1,9 +1,11 @@
 //! The README and the summary of the measurements repeat figures of other pages, from the same raw
 //! output.
 
+use std::fs;
+
 use crate::published::compare::Runs;
 use crate::published::manual::{line, publish, table};
-use crate::published::raw::{printed_table, rows};
+use crate::published::raw::{printed_table, results, rows};
 
 /// The median of a row in the table on failover, in seconds.
 fn failover(killed: &str) -> f64 {
@@ -31,6 +33,15 @@ fn timeout_of(detector: &str) -> f64 {
     row.split('|').nth(4).unwrap().split_whitespace().next().unwrap().parse().unwrap()
 }
 
+/// The same for a rival whose settings were tuned for that budget alone.
+fn best_timeout_of(rival: &str) -> f64 {
+    let path = results().join("../../benches/results/accuracy/rivals.md");
+    let text = fs::read_to_string(path).unwrap();
+    let (_, section) = text.split_once(&format!("\n## {rival}\n")).unwrap();
+    let row = section.lines().find(|row| row.starts_with("| 1e-4 |")).unwrap();
+    row.split('|').nth(5).unwrap().trim().parse().unwrap()
+}
+
 #[test]
 fn headline_figures() {
     let avoided =
@@ -42,14 +53,20 @@ fn headline_figures() {
         let of = |rival| format!("{rival} {}", figure(&format!("{rival}, tuned × 0.5")));
         ["chitchat", "foca", "memberlist"].map(of).join(", ")
     };
+    let timeouts = [
+        ("Akka", best_timeout_of("φ as Akka")),
+        ("original φ", best_timeout_of("φ normal")),
+        ("Cassandra", best_timeout_of("φ as Cassandra")),
+        ("fixed timeout", timeout_of("fixed timeout")),
+    ];
     let multiple =
-        |rival| format!("{rival} {:.1} ×", timeout_of(rival) / timeout_of("phi-detector"));
+        |(rival, timeout)| format!("{rival} {:.1} ×", timeout / timeout_of("phi-detector"));
     let rows = [
         (
             "timeout for one false suspicion in 10,000 heartbeats, on eight recorded links on \
              which all were tuned",
             "1 ×".into(),
-            ["original φ", "Akka", "Cassandra", "fixed timeout"].map(multiple).join(", "),
+            timeouts.map(multiple).join(", "),
         ),
         (
             "time until twenty nodes send no requests to a killed process",
