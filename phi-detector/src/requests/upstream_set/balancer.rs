@@ -87,13 +87,13 @@ impl<K, C> Balancer<K, C> {
     }
 
     /// Begins a call. `None` if there is no upstream.
-    pub(super) fn first_attempt(&mut self, kind: CallKind) -> Option<(Attempt, C)>
+    pub(super) fn first_attempt(&mut self, kind: CallKind, now: Instant) -> Option<(Attempt, C)>
     where
         C: Clone,
     {
         let preferred = self.better_of_two()?;
-        let now = Instant::now();
-        let since_last_call = self.last_call.replace(now).map_or(Duration::ZERO, |last| now - last);
+        let since_last_call = self.last_call.map_or(Duration::ZERO, |last| now - last);
+        self.last_call = self.last_call.max(Some(now));
         self.counts.calls += 1;
         self.hedges.record_call(since_last_call);
         self.retries.record_call(since_last_call);
@@ -255,8 +255,7 @@ impl<K, C> Balancer<K, C> {
     }
 
     /// Records the good result that ends a call.
-    pub(super) fn record_response(&mut self, attempts: &[Attempt], winner: &Attempt) {
-        let now = Instant::now();
+    pub(super) fn record_response(&mut self, attempts: &[Attempt], winner: &Attempt, now: Instant) {
         let elapsed = now - winner.sent;
         self.delay.learn(elapsed);
         self.promptness.record_response(elapsed.as_secs_f64(), now);
@@ -286,5 +285,27 @@ impl<K, C> Balancer<K, C> {
         if let Some(place) = self.table.find(attempt.upstream) {
             self.table.update(place, change);
         }
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_time_that_comes_out_of_order_sets_nothing_back() {
+        let mut balancer = Balancer::new(1);
+        balancer.replace(Vec::from([("a", ())]));
+        let start = Instant::now();
+        let at = |seconds| start + Duration::from_secs(seconds);
+
+        let attempts =
+            [2, 1].map(|sent| balancer.first_attempt(CallKind::Once, at(sent)).unwrap().0);
+        // Otherwise the budget would be refilled twice for the same second.
+        assert_eq!(balancer.last_call, Some(at(2)));
+
+        balancer.record_response(&attempts[..1], &attempts[0], at(4));
+        balancer.record_response(&attempts[1..], &attempts[1], at(3));
+        assert_eq!(balancer.table.get(0).responded_at(), Some(at(4)));
     }
 }

@@ -1,5 +1,6 @@
 //! Runs the attempts of one call. The balancer's lock is never held while a request is created,
-//! polled or dropped.
+//! polled or dropped. A call that succeeds at its first attempt also reads the clock outside the
+//! lock, so the balancer may get the times of concurrent calls out of order.
 
 use super::attempt::{Attempt, CallKind};
 use super::balancer::{ATTEMPTS_MAX, Balancer, Repeat};
@@ -20,8 +21,9 @@ pub(super) async fn run<K, C: Clone, F: Future>(
     is_unavailable: impl Fn(&F::Output) -> bool,
     may_repeat: impl Fn(&F::Output) -> bool,
 ) -> Option<F::Output> {
-    let (attempt, client) = lock(balancer).first_attempt(kind)?;
-    let (began, mut deadline) = (attempt.sent, attempt.sent + attempt.delay);
+    let began = Instant::now();
+    let (attempt, client) = lock(balancer).first_attempt(kind, began)?;
+    let mut deadline = began + attempt.delay;
     let mut call = Call { balancer, attempts: Vec::from([attempt]) };
     let attempts = &mut call.attempts;
     let mut requests = [const { None }; ATTEMPTS_MAX];
@@ -30,7 +32,8 @@ pub(super) async fn run<K, C: Clone, F: Future>(
         let ended = timeout_at(deadline, poll_fn(|cx| poll_any(&mut requests, cx))).await;
         let (repeat, failure) = match ended {
             Ok((at, result)) if !is_unavailable(&result) => {
-                lock(balancer).record_response(attempts, &attempts[at]);
+                let now = Instant::now();
+                lock(balancer).record_response(attempts, &attempts[at], now);
                 attempts.clear();
                 return Some(result);
             }

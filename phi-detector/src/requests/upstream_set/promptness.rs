@@ -43,7 +43,7 @@ impl Promptness {
         responses.mean += SMOOTHING * (seconds - responses.mean);
         responses.calm = responses.mean.min(responses.calm.max(ALWAYS_PROMPT / TIMES_CALM) * rise);
         responses.slowest = responses.slowest.max(seconds);
-        responses.latest_at = now;
+        responses.latest_at = responses.latest_at.max(now);
     }
 
     /// Whether a failure after this time is prompt.

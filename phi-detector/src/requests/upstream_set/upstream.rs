@@ -82,7 +82,7 @@ impl Upstream {
 
     pub(super) fn record_response(&mut self, elapsed: Duration, now: Instant) {
         self.record_latency(elapsed);
-        self.responded_at = Some(now);
+        self.responded_at = self.responded_at.max(Some(now));
         self.suspicion = None;
     }
 
