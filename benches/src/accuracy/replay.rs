@@ -74,7 +74,7 @@ pub struct Replay {
 #[derive(Debug, Clone, PartialEq, Eq, thiserror::Error)]
 #[error(
     "{name}: only {fresh} heartbeats arrive in order, and {needed} are needed: record for longer. \
-     If the file has many more, check that their numbers rise in the order of sending"
+     If the file has many more, check that the sender's sequence numbers count up"
 )]
 pub struct TooFewFresh {
     /// The trace's name.
