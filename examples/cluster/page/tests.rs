@@ -381,7 +381,13 @@ fn a_killed_holder_does_not_hold_the_lease_again_when_the_majority_returns() {
         browser.wait_until(&format!("{kill}.ariaDisabled === 'true'"));
     }
     let said = "document.getElementById('holder').textContent";
-    browser.wait_until(&format!("{said}.includes('last known')"));
+    // A new detector has a longer timeout than the lease, so the viewer can lose its quorum while it
+    // still trusts the holder. Until it suspects the holder, the page cannot know of the failure.
+    let rows = "[...document.querySelectorAll('#members tbody tr')]";
+    let state = format!("{rows}.find(row => row.cells[0].textContent === '{holder}').cells[1]");
+    browser.wait_until(&format!(
+        "{said}.includes('last known') && {state}.textContent.includes('suspected')"
+    ));
     _ = browser.run(&format!(
         "window.shown = new Set()
          const cell = () => document.querySelector('#leases td')?.textContent

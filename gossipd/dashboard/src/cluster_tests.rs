@@ -9,6 +9,8 @@ use tokio::time::{Instant, sleep, timeout_at};
 use crate::{Collector, MemberRow, Overview, State};
 
 const SECOND: Duration = Duration::from_secs(1);
+/// The time between two overviews.
+const STEP: Duration = Duration::from_millis(50);
 const VOTERS: [&str; 3] = ["n1", "n2", "n3"];
 
 /// A node with its collector, as in an agent.
@@ -65,12 +67,35 @@ async fn a_killed_holder_is_never_shown_as_healthy_while_the_voters_recover() ->
     let mut shown = Vec::new();
     for _ in 0..100 {
         for viewer in &mut viewers {
-            let view = viewer.after(SECOND / 20).await.view.unwrap();
+            let view = viewer.after(STEP).await.view.unwrap();
             assert_eq!(view.is_current, viewer.node.has_current_view());
             shown.extend(view.leases.iter().filter(|_| view.is_current).map(|it| it.trouble));
         }
     }
     assert!(!shown.contains(&None) && shown.contains(&Some(State::Suspended)), "{shown:?}");
+    Ok(())
+}
+
+/// A new detector has a longer timeout than the lease, so the viewer first loses its quorum.
+#[tokio::test(start_paused = true)]
+async fn a_killed_holder_is_shown_as_healthy_only_until_the_viewer_suspects_it() -> Outcome {
+    let network = Network::new(1);
+    let nodes = start(&network, 3).await;
+    let _lease = nodes[0].acquire("leader").await?;
+    let mut witness = Viewer::restart(&network, "n3").await;
+    while !witness.after(STEP).await.view.is_some_and(|view| view.is_current) {}
+
+    network.host("n1").crash();
+    network.host("n2").crash();
+    while witness.after(STEP).await.view.unwrap().is_current {}
+    let _second = restart(&network, "n2").await;
+    let mut shown = Vec::new();
+    for _ in 0..100 {
+        let view = witness.after(STEP).await.view.unwrap();
+        shown.extend(view.leases.iter().filter(|_| view.is_current).map(|it| it.trouble));
+    }
+    shown.dedup();
+    assert_eq!(shown, [None, Some(State::Suspected), Some(State::Suspended)]);
     Ok(())
 }
 
