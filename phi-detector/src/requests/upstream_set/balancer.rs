@@ -7,7 +7,7 @@ use super::promptness::Promptness;
 use super::status::{CallCounts, UpstreamStatus};
 use super::table::Table;
 use super::trials::Trials;
-use super::upstream::Upstream;
+use super::upstream::{STRIKES_MAX, Upstream};
 use crate::random::Random;
 use core::hash::Hash;
 use core::time::Duration;
@@ -160,7 +160,7 @@ impl<K, C> Balancer<K, C> {
     fn is_worth_repeating(&self, earlier: &[Attempt]) -> bool {
         let has_upstream = match earlier {
             [_] => self.table.len() > 0,
-            _ => (0..self.table.len()).any(|place| !self.is_tried(earlier, place)),
+            _ => (0..self.table.len()).any(|place| !is_tried(&self.table, earlier, place)),
         };
         // If two attempts are slow although one of their upstreams responds to other calls, the
         // request itself is costly.
@@ -171,15 +171,19 @@ impl<K, C> Balancer<K, C> {
 
     /// Among the untried upstreams with the fewest strikes, the one that has responded last. It is
     /// the least likely to share the fate of the earlier ones.
-    fn best_untried(&self, earlier: &[Attempt]) -> Option<usize> {
-        self.table.groups().find_map(|group| {
-            let untried = group.iter().copied().filter(|&place| !self.is_tried(earlier, place));
-            untried.max_by_key(|&place| self.table.get(place).responded_at())
-        })
-    }
-
-    fn is_tried(&self, earlier: &[Attempt], place: usize) -> bool {
-        earlier.iter().any(|attempt| self.table.is_at(attempt.upstream, place))
+    ///
+    /// If they have all the strikes, it is a random one. Further failures change nothing then, so the
+    /// same upstream would get every repeat.
+    fn best_untried(&mut self, earlier: &[Attempt]) -> Option<usize> {
+        let table = &self.table;
+        let is_untried = |place: &usize| !is_tried(table, earlier, *place);
+        let group = table.groups().find(|group| group.iter().any(is_untried))?;
+        let mut untried = group.iter().copied().filter(is_untried);
+        if table.get(group[0]).strikes() == STRIKES_MAX {
+            untried.nth(self.random.below(untried.clone().count()))
+        } else {
+            untried.max_by_key(|&place| table.get(place).responded_at())
+        }
     }
 
     /// Whether the attempt's upstream has responded to another attempt since this one was sent.
@@ -286,6 +290,10 @@ impl<K, C> Balancer<K, C> {
             self.table.update(place, change);
         }
     }
+}
+
+fn is_tried<K, C>(table: &Table<K, C>, earlier: &[Attempt], place: usize) -> bool {
+    earlier.iter().any(|attempt| table.is_at(attempt.upstream, place))
 }
 
 #[cfg(test)]

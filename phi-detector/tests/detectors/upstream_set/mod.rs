@@ -132,6 +132,18 @@ async fn if_all_fail_the_last_failure_is_returned_and_repeats_stay_within_the_bu
 }
 
 #[tokio::test(start_paused = true)]
+async fn if_all_fail_the_repeats_are_spread_like_the_calls() {
+    let names = "abcdefghijklmnopqrst";
+    let set = warm(names).await;
+    set.set(names.chars().map(|name| upstream(name, MS, 503)));
+    let outcome = call(&set, 10_000, Duration::ZERO).await;
+    assert!(set.counts().retries > 2_000, "{set:?}");
+    let shares = Vec::from_iter(names.chars().map(|name| outcome.sent_to(name)));
+    let mean = outcome.sent.len() / names.len();
+    assert!(shares.iter().all(|share| share.abs_diff(mean) < mean / 4), "{shares:?}");
+}
+
+#[tokio::test(start_paused = true)]
 async fn a_trial_waits_until_the_budget_can_rescue_it() {
     let set = warm("ab").await;
     let hung = ('c'..='z').map(|name| upstream(name, HUNG, 200));
