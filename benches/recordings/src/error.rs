@@ -391,6 +391,17 @@ pub enum Fault {
         /// The first reply, shortened.
         found: String,
     },
+    /// A log in which only some stretches have timestamps.
+    #[error(
+        "this reply has no timestamp, but {stamped} of the {replies} replies do; put the runs \
+         with timestamps in a file of their own, because only they show pauses of the sender"
+    )]
+    SomeTimestamps {
+        /// The number of replies with a timestamp.
+        stamped: usize,
+        /// The number of all replies.
+        replies: usize,
+    },
     /// Lines whose times show that they are not periodic checks.
     #[error(
         "the lines follow no steady interval, as in a log that has a line only when a host goes \

@@ -45,7 +45,10 @@ pub(crate) fn find(
         Timing::RoundTrips(_) => {
             return match resolution_ns(host, stamped) {
                 Some(resolution_ns) => by_timestamps(host, format, stamped, resolution_ns, notes),
-                None => by_interval(host, format, hints, notes),
+                None => {
+                    check_stamps_are_sparse(records)?;
+                    by_interval(host, format, hints, notes)
+                }
             };
         }
     };
@@ -75,6 +78,21 @@ fn resolution_ns(host: &Host, stamped: Stamped) -> Option<i64> {
     let stamps_ns: Vec<i64> = records.iter().filter_map(as_written).collect();
     let suffice = stamps_ns.len() * 10 >= replies * 9 && stamps_ns.first() != stamps_ns.last();
     suffice.then(|| resolution::of(&stamps_ns))
+}
+
+/// Refuses a log in which some runs have a timestamp for each reply, and others have none. Going by
+/// the interval would hide the pauses that the former show, and the runs may differ in interval.
+fn check_stamps_are_sparse(records: &[Record]) -> Result<(), ParseError> {
+    let is_stamped = |record: &Record| record.delay_ns.is_some() && record.at_ns.is_some();
+    let stamped = records.iter().filter(|record| is_stamped(record)).count();
+    let in_a_row = records.array_windows().filter(|[a, b]| is_stamped(a) && is_stamped(b)).count();
+    let replies = || records.iter().filter(|record| record.delay_ns.is_some());
+    match replies().find(|reply| !is_stamped(reply)) {
+        Some(reply) if in_a_row * 2 > stamped => {
+            Err(Fault::SomeTimestamps { stamped, replies: replies().count() }.at(reply.line))
+        }
+        _ => Ok(()),
+    }
 }
 
 fn by_interval(

@@ -260,6 +260,25 @@ fn a_log_without_timestamps_is_said_to_hide_pauses() {
     }
 }
 
+/// Going by the interval would hide the pauses that the timestamps show.
+#[test]
+fn runs_with_and_without_timestamps_are_not_mixed() {
+    let stamped = [1, 2, 3, 4].map(|n| reply(n, n * n * 1_000, 5)).concat();
+    let plain = [1, 2, 3].map(|n| format!("64 bytes from db: icmp_seq={n} ttl=57 time=5 ms\n"));
+    let (stamped, plain) = (format!("{START}\n{stamped}"), format!("{START}\n{}", plain.concat()));
+    for (text, line) in [(format!("{stamped}{plain}"), 7), (format!("{plain}{stamped}"), 2)] {
+        assert_refused(&text, &hints(1_000, None), line, "no timestamp, but 4 of the 7 replies do");
+    }
+}
+
+#[test]
+fn one_timestamp_for_each_run_leaves_the_send_times_to_the_interval() {
+    let plain = [1, 2, 3].map(|n| format!("64 bytes from db: icmp_seq={n} ttl=57 time=5 ms\n"));
+    let run = |minute| format!("Sun Mar  1 12:0{minute}:00 UTC 2026\n{START}\n{}", plain.concat());
+    let (found, how) = timing([0, 1, 2].map(run).concat(), &hints(1_000, None));
+    assert_eq!(found, each_second(&[5; 9]), "{how}");
+}
+
 #[test]
 fn a_refusal_names_the_cause() {
     let first = reply(1, 9_000, 5);
