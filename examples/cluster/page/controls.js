@@ -63,13 +63,15 @@ function slider(id, label, value, max, step, unit) {
 
 /** Who holds the lease, who waits for it, and what the storage does with their writes. */
 function fencing(names, overview) {
-  const { controls: { processes, lease, writes }, view } = overview
+  const { controls: { processes, lease, writes }, members, view } = overview
   const last = view?.leases.find(({ name }) => name === lease)
   const grant = last && view.is_current && !last.ended ? last : null
   const doubt = grant?.trouble === 'undecided' ? 'is not known to be alive' : `is ${grant?.trouble}`
+  const hasRestarted = members.some(({ node, incarnation }) => node === last?.owner && incarnation > last.incarnation)
+  const end = hasRestarted ? 'It has restarted since, and the lease of its former process is not free yet' : 'That process has ended, and the lease is not free yet'
   const holder = grant ? [el('b', {}, grant.owner), grant.trouble
     ? ` was granted the lease, with token ${grant.token}, but ${doubt}.` : ` holds the lease, with token ${grant.token}.`]
-    : last ? `The last known holder is ${last.owner}, with token ${last.token}. ${last.ended ? 'That process has ended, and the lease is not free yet' : 'Its lease may have expired'}.`
+    : last ? `The last known holder is ${last.owner}, with token ${last.token}. ${last.ended ? end : 'Its lease may have expired'}.`
       : view?.is_current ? 'No node holds the lease.' : 'No holder is known.'
   const waiting = names.filter(name => processes[name] === 'running' && !isGranted(name, overview))
   const paused = names.find(name => processes[name] === 'paused' && writes.some(({ node }) => node === name))

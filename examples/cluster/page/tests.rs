@@ -360,7 +360,7 @@ fn a_restarted_holder_is_shown_as_ended() {
         browser.wait_until(&format!("{kill}.ariaDisabled === 'true'"));
     }
     click(&browser, &format!("restart {holder}"));
-    browser.wait_until("document.getElementById('holder').textContent.includes('has ended')");
+    browser.wait_until("document.getElementById('holder').textContent.includes('has restarted')");
     assert!(text(&browser, "#leases").contains(&format!("{holder} (ended)")));
     assert_eq!(browser.complaints(), [""; 0]);
 }
