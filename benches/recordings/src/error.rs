@@ -391,16 +391,16 @@ pub enum Fault {
         /// The first reply, shortened.
         found: String,
     },
-    /// A log in which only some stretches have timestamps.
+    /// A log in which only some parts have timestamps.
     #[error(
-        "this reply has no timestamp, but {stamped} of the {replies} replies do; put the runs \
-         with timestamps in a file of their own, because only they show pauses of the sender"
+        "this reply has no timestamp, but the {count} replies from line {from} on do; put that \
+         part in a file of its own, because only timestamps show pauses of the sender"
     )]
     SomeTimestamps {
-        /// The number of replies with a timestamp.
-        stamped: usize,
-        /// The number of all replies.
-        replies: usize,
+        /// How many replies in a row have a timestamp.
+        count: usize,
+        /// The line of the first of them.
+        from: u32,
     },
     /// Lines whose times show that they are not periodic checks.
     #[error(

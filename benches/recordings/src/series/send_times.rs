@@ -9,6 +9,7 @@ use crate::notes::Notes;
 use crate::number::{bounded, median};
 use crate::readable::duration;
 use crate::records::{Format, Host, Numbers, Record, Stamped, Timing};
+use crate::trace::ARRIVALS_MIN;
 
 /// Send times may be out of order by this much, since round trips are rounded, and a timestamp is
 /// taken some time after the reply.
@@ -80,19 +81,18 @@ fn resolution_ns(host: &Host, stamped: Stamped) -> Option<i64> {
     suffice.then(|| resolution::of(&stamps_ns))
 }
 
-/// Refuses a log in which some runs have a timestamp for each reply, and others have none. Going by
-/// the interval would hide the pauses that the former show, and the runs may differ in interval.
+/// Refuses a log in which one part has no timestamps, and another has enough for a recording. Going
+/// by the interval would hide the pauses that they show, and the parts may differ in interval.
 fn check_stamps_are_sparse(records: &[Record]) -> Result<(), ParseError> {
-    let is_stamped = |record: &Record| record.delay_ns.is_some() && record.at_ns.is_some();
-    let stamped = records.iter().filter(|record| is_stamped(record)).count();
-    let in_a_row = records.array_windows().filter(|[a, b]| is_stamped(a) && is_stamped(b)).count();
-    let replies = || records.iter().filter(|record| record.delay_ns.is_some());
-    match replies().find(|reply| !is_stamped(reply)) {
-        Some(reply) if in_a_row * 2 > stamped => {
-            Err(Fault::SomeTimestamps { stamped, replies: replies().count() }.at(reply.line))
-        }
-        _ => Ok(()),
+    let replies = Vec::from_iter(records.iter().filter(|record| record.delay_ns.is_some()));
+    let is_unstamped = |reply: &&Record| reply.at_ns.is_none();
+    if let Some(stamped) = replies.split(is_unstamped).find(|part| part.len() >= ARRIVALS_MIN)
+        && let Some(unstamped) = replies.iter().copied().find(is_unstamped)
+    {
+        let fault = Fault::SomeTimestamps { count: stamped.len(), from: stamped[0].line };
+        return Err(fault.at(unstamped.line));
     }
+    Ok(())
 }
 
 fn by_interval(

@@ -260,23 +260,35 @@ fn a_log_without_timestamps_is_said_to_hide_pauses() {
     }
 }
 
+/// A run whose replies have no timestamps.
+fn plain_run(replies: u64) -> String {
+    let line = |n| format!("64 bytes from db: icmp_seq={n} ttl=57 time=5 ms\n");
+    format!("{START}\n{}", (1..=replies).map(line).collect::<String>())
+}
+
 /// Going by the interval would hide the pauses that the timestamps show.
 #[test]
 fn runs_with_and_without_timestamps_are_not_mixed() {
-    let stamped = [1, 2, 3, 4].map(|n| reply(n, n * n * 1_000, 5)).concat();
-    let plain = [1, 2, 3].map(|n| format!("64 bytes from db: icmp_seq={n} ttl=57 time=5 ms\n"));
-    let (stamped, plain) = (format!("{START}\n{stamped}"), format!("{START}\n{}", plain.concat()));
-    for (text, line) in [(format!("{stamped}{plain}"), 7), (format!("{plain}{stamped}"), 2)] {
-        assert_refused(&text, &hints(1_000, None), line, "no timestamp, but 4 of the 7 replies do");
+    let line = |n: u64| match n % 2 {
+        0 => reply(n, n * 1_000, 5),
+        _ => format!("[{}.0] no answer yet for icmp_seq={n}\n", EPOCH_S + n + 1),
+    };
+    let stamped = format!("{START}\n{}", (1..=100).map(line).collect::<String>());
+    let plain = plain_run(10);
+    for (text, line, from) in [(stamped.clone() + &plain, 103, 3), (plain + &stamped, 2, 14)] {
+        let complaint = format!("no timestamp, but the 50 replies from line {from} on do");
+        assert_refused(&text, &hints(1_000, None), line, &complaint);
     }
 }
 
 #[test]
-fn one_timestamp_for_each_run_leaves_the_send_times_to_the_interval() {
-    let plain = [1, 2, 3].map(|n| format!("64 bytes from db: icmp_seq={n} ttl=57 time=5 ms\n"));
-    let run = |minute| format!("Sun Mar  1 12:0{minute}:00 UTC 2026\n{START}\n{}", plain.concat());
-    let (found, how) = timing([0, 1, 2].map(run).concat(), &hints(1_000, None));
-    assert_eq!(found, each_second(&[5; 9]), "{how}");
+fn a_few_timestamps_leave_the_send_times_to_the_interval() {
+    let dated = |minute| format!("Sun Mar  1 12:{minute:02}:00 UTC 2026\n{}", plain_run(3));
+    let short_run = [1, 2, 3].map(|n| reply(n, n * 1_000, 5)).concat();
+    for text in [(0..60).map(dated).collect(), short_run + &plain_run(177)] {
+        let (found, how) = timing(text, &hints(1_000, None));
+        assert_eq!(found, each_second(&[5; 180]), "{how}");
+    }
 }
 
 #[test]
