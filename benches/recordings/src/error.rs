@@ -393,8 +393,8 @@ pub enum Fault {
     },
     /// A log in which only some parts have timestamps.
     #[error(
-        "this reply has no timestamp, but the {count} replies from line {from} on do; put that \
-         part in a file of its own, because only timestamps show pauses of the sender"
+        "this reply has no timestamp, but {count} replies starting at line {from} do; put those \
+         in a file of their own, because only timestamps show pauses of the sender"
     )]
     SomeTimestamps {
         /// How many replies in a row have a timestamp.

@@ -81,8 +81,9 @@ fn resolution_ns(host: &Host, stamped: Stamped) -> Option<i64> {
     suffice.then(|| resolution::of(&stamps_ns))
 }
 
-/// Refuses a log in which one part has no timestamps, and another has enough for a recording. Going
-/// by the interval would hide the pauses that they show, and the parts may differ in interval.
+/// Refuses a log that has a long part with timestamps, and also replies without any. Send times from
+/// the interval would hide the sender's pauses in that part. We cannot combine both methods either,
+/// because the parts may have different intervals.
 fn check_stamps_are_sparse(records: &[Record]) -> Result<(), ParseError> {
     let replies = Vec::from_iter(records.iter().filter(|record| record.delay_ns.is_some()));
     let is_unstamped = |reply: &&Record| reply.at_ns.is_none();

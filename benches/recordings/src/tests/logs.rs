@@ -266,7 +266,7 @@ fn plain_run(replies: u64) -> String {
     format!("{START}\n{}", (1..=replies).map(line).collect::<String>())
 }
 
-/// Going by the interval would hide the pauses that the timestamps show.
+/// Send times from the interval would hide the pauses that the timestamps show.
 #[test]
 fn runs_with_and_without_timestamps_are_not_mixed() {
     let line = |n: u64| match n % 2 {
@@ -276,7 +276,7 @@ fn runs_with_and_without_timestamps_are_not_mixed() {
     let stamped = format!("{START}\n{}", (1..=100).map(line).collect::<String>());
     let plain = plain_run(10);
     for (text, line, from) in [(stamped.clone() + &plain, 103, 3), (plain + &stamped, 2, 14)] {
-        let complaint = format!("no timestamp, but the 50 replies from line {from} on do");
+        let complaint = format!("no timestamp, but 50 replies starting at line {from} do");
         assert_refused(&text, &hints(1_000, None), line, &complaint);
     }
 }

@@ -172,8 +172,8 @@ impl<K, C> Balancer<K, C> {
     /// Among the untried upstreams with the fewest strikes, the one that has responded last. It is
     /// the least likely to share the fate of the earlier ones.
     ///
-    /// If they have all the strikes, it is a random one. Further failures change nothing then, so the
-    /// same upstream would get every repeat.
+    /// Among those that have reached `STRIKES_MAX`, the choice is random. Their failures no longer
+    /// count against them, so the one that responded last would get every repeat.
     fn best_untried(&mut self, earlier: &[Attempt]) -> Option<usize> {
         let table = &self.table;
         let is_untried = |place: &usize| !is_tried(table, earlier, *place);
